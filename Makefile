@@ -8,7 +8,7 @@ SHOW := --jobs=1 -Dtern.test.verbose=true
 # Nodes and clients with both compilers, for tests that move gigabytes.
 FULL_SPEED := -Dtern.fullSpeed=true -XX:TieredStopAtLevel=4
 .DEFAULT_GOAL := build
-.PHONY: help build lint check test test-system test-slice next-slice suite test-all nightly conformance fill backlog broadcast scripts-rewrite cli-docs console console-pictures manifests simulate random-raft kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package release library test-libraries warm run cluster bench viewer
+.PHONY: help build lint check test test-system test-slice next-slice suite test-all nightly conformance fill backlog many-queues broadcast scripts-rewrite cli-docs console console-pictures manifests simulate random-raft kills saturation chaos soak membership mutations fuzz policies signatures upgrade recovery follower-return large-stream links log-archive space zone-return kubernetes kubernetes-pages image package release library test-libraries warm run cluster bench viewer
 
 ##@ Build and run
 
@@ -136,6 +136,9 @@ viewer: build ## Measures what somebody costs who looks at 100,000 queues: make 
 
 backlog: ## Fills a small node with each kind of backlog, kills it and drains it: make backlog MESSAGES=5000000 HEAP=256m KINDS=fifo+delayed
 	@$(TEST) --no-setup 'LargeBacklogTest$(if $(KINDS),#$(KINDS))' $(SHOW) $(FULL_SPEED) -Dtern.backlog.measures=true -Dtern.backlog.messages=$(or $(MESSAGES),5000000) -Dtern.backlog.heap=$(or $(HEAP),256m) $(ARGS)
+
+many-queues: ## Gives queues old backlogs, and a twentieth as many FIFO queues receive attempts, on 256 MB: make many-queues QUEUES=10000 MESSAGES=600 RECEIVES=10000
+	@$(TEST) --no-setup 'ManyQueuesTest' $(SHOW) $(FULL_SPEED) -Dtern.many.queues=$(or $(QUEUES),10000) -Dtern.many.messages=$(or $(MESSAGES),600) -Dtern.many.receives=$(or $(RECEIVES),10000) $(ARGS)
 
 broadcast: ## Publishes to a topic with many devices at a local gateway: make broadcast DEVICES=1000000 CASES=kills+costs+outage
 	@$(TEST) --no-setup 'WideTopicTest$(if $(CASES),#$(CASES))' $(SHOW) $(FULL_SPEED) -Dtern.broadcast.devices=$(or $(DEVICES),1000000) $(ARGS)

@@ -17,9 +17,7 @@ import io.tern.proto.sns.SubscribeRequest;
 import io.tern.proto.sns.SubscribeResult;
 import io.tern.state.FeatureLevel;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -27,7 +25,6 @@ import java.util.stream.Stream;
 
 /** A topic and a platform application for numbered devices, which register over gRPC in bulk. */
 public final class DeviceTopic {
-  private static final int CALLS_IN_FLIGHT = 400;
 
   private final Supplier<TernClient> connect;
   private final String arn;
@@ -113,15 +110,8 @@ public final class DeviceTopic {
 
   private <Q extends Message, A extends Message> List<String> callAll(
       MethodDescriptor<Q, A> method, Stream<Q> requests, Function<A, String> arnOf) {
-    List<CompletableFuture<A>> calls = new ArrayList<>();
     try (TernClient client = connect.get()) {
-      for (Q request : requests.toList()) {
-        if (calls.size() >= CALLS_IN_FLIGHT) {
-          var _ = calls.get(calls.size() - CALLS_IN_FLIGHT).join();
-        }
-        calls.add(client.callAsync(method, request, Duration.ofMinutes(2)));
-      }
-      return calls.stream().map(CompletableFuture::join).map(arnOf).toList();
+      return BulkCalls.all(client, method, requests).stream().map(arnOf).toList();
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.tern.chaos;
 
-import static io.tern.chaos.ManualUpgrade.finalizeUpgrade;
 import static io.tern.chaos.ManualUpgrade.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -93,7 +92,7 @@ class IndexUpgradeTest {
 
       restart(cluster.node(0), upgrade::useNew);
       double fullBytes = cluster.node(0).metric(INDEX);
-      finalizeUpgrade(cluster);
+      upgrade.finalizeUpgrade(cluster);
       cluster.nodes().forEach(node -> awaitMigration(node, fullBytes));
       orders.repeatRecentSends();
       orders.drain(0);
@@ -123,9 +122,9 @@ class IndexUpgradeTest {
         version, node.metric(INDEX), node.metric(LIMIT), ServerMemory.of(node));
   }
 
-  private static void finalizeAndKill(TernCluster cluster, NodeProcess node) {
+  private void finalizeAndKill(TernCluster cluster, NodeProcess node) {
     double full = node.metric(INDEX);
-    finalizeUpgrade(cluster);
+    upgrade.finalizeUpgrade(cluster);
     double left =
         await("the migration has begun")
             .atMost(NumberedQueue.PATIENCE)

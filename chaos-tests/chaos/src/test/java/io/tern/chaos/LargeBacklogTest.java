@@ -6,20 +6,16 @@ import static org.awaitility.Awaitility.await;
 import io.tern.chaos.mutation.MutantJar;
 import io.tern.chaos.mutation.Mutation;
 import io.tern.state.limits.Limits;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.DoubleAccumulator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.sqs.SqsClient;
-import software.amazon.awssdk.services.sqs.model.Message;
 
 /**
  * Only the disk limits a backlog of any kind. Another queue of its partition works meanwhile, and
@@ -29,7 +25,6 @@ import software.amazon.awssdk.services.sqs.model.Message;
 class LargeBacklogTest {
   private static final String MESSAGES = "tern.backlog.messages";
   private static final String HEAP = System.getProperty("tern.backlog.heap", "256m");
-  private static final String PAUSE = "tern_raft_apply_longest_pause_seconds";
 
   /** Some figures take further starts and waits, which a suite does without. */
   private static final boolean MEASURES = Boolean.getBoolean("tern.backlog.measures");
@@ -47,7 +42,7 @@ class LargeBacklogTest {
           .atMost(NumberedQueue.PATIENCE)
           .until(() ->
               cluster.node(0).metric("tern_index_bytes") < 200_000
-                  && cluster.node(0).metric(PAUSE) > 0);
+                  && cluster.node(0).metric(OtherQueue.PAUSE) > 0);
       NewCheckpoints.force(cluster, cluster.nodes());
       queue.send(1_000);
       cluster.node(0).kill();
@@ -123,6 +118,46 @@ class LargeBacklogTest {
     }
   }
 
+  /** Compactions rewrite a large message about once, also beside another queue. */
+  @Test
+  @Tag("limits")
+  void largeMessages() throws IOException {
+    int megabytes = size(1_000_000) / 2_500;
+    try (TernCluster cluster = startNode("Messages of 100 kB");
+        SqsClient sqs = SdkClient.of(cluster.endpoints().getFirst());
+        OtherQueue other = new OtherQueue(cluster.node(0))) {
+      String url = sqs.createQueue(r -> r.queueName("backlog")).queueUrl();
+      IntStream.range(0, megabytes).parallel().forEach(_ -> Backlog.sendMegabyte(sqs, url));
+      double times = writtenBytes(cluster.node(0), "") / 1e6 / megabytes;
+      System.out.printf(
+          "  %,d MB were written %.2f times, longest pause %.0f ms%n",
+          megabytes, times, other.longestPauseMillis());
+      assertThat(writtenBytes(cluster.node(0), "rocksdb:low"))
+          .as("bytes of compactions")
+          .isLessThan(2_000_000L * megabytes);
+    }
+  }
+
+  /** What the threads whose names begin so have written, as Linux counts it. */
+  private static long writtenBytes(NodeProcess node, String name) throws IOException {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/" + node.pid(), "task"))) {
+      return threads
+          .filter(thread -> lines(thread.resolve("comm")).anyMatch(line -> line.startsWith(name)))
+          .flatMap(thread -> lines(thread.resolve("io")))
+          .filter(line -> line.startsWith("write_bytes: "))
+          .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+          .sum();
+    }
+  }
+
+  private static Stream<String> lines(Path ofThread) {
+    try {
+      return Files.readAllLines(ofThread).stream();
+    } catch (IOException threadHasEnded) {
+      return Stream.of();
+    }
+  }
+
   @Test
   @Tag("limits")
   void fifoWithAFollowerThatCatchesUp() {
@@ -195,18 +230,7 @@ class LargeBacklogTest {
 
   /** Does the work while a client that never retries uses another queue. */
   private static void measure(String verb, NodeProcess node, NumberedQueue queue, Runnable work) {
-    DoubleAccumulator pause = new DoubleAccumulator(Math::max, 0);
-    try (SqsClient sqs = SdkClient.of(node.address().endpoint());
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
-      String other =
-          sqs.createQueue(r -> r.queueName("other.fifo").attributesWithStrings(NumberedQueue.FIFO))
-              .queueUrl();
-      Runnable round =
-          () -> {
-            cycle(sqs, other);
-            pause.accumulate(node.metric(PAUSE));
-          };
-      Future<?> rounds = timer.scheduleWithFixedDelay(round, 0, 500, TimeUnit.MILLISECONDS);
+    try (OtherQueue other = new OtherQueue(node)) {
       long startNanos = System.nanoTime();
       work.run();
       double seconds = secondsSince(startNanos);
@@ -214,23 +238,10 @@ class LargeBacklogTest {
         await("the metrics are read again")
             .until(() -> secondsSince(startNanos) > seconds + Limits.METERS_MILLIS / 1e3 + 1);
       }
-      if (rounds.isDone()) {
-        throw new AssertionError("the other queue failed", rounds.exceptionNow());
-      }
       System.out.printf(
           "  %s: %,d messages, %,.0f a second, longest pause %.0f ms%n",
-          verb, queue.sent(), queue.sent() / seconds, pause.get() * 1_000);
+          verb, queue.sent(), queue.sent() / seconds, other.longestPauseMillis());
     }
-  }
-
-  private static void cycle(SqsClient sqs, String url) {
-    String id = UUID.randomUUID().toString();
-    sqs.sendMessage(
-        r -> r.queueUrl(url).messageBody(id).messageGroupId(id).messageDeduplicationId(id));
-    List<Message> received =
-        sqs.receiveMessage(r -> r.queueUrl(url).waitTimeSeconds(20)).messages();
-    assertThat(received).extracting(Message::body).containsExactly(id);
-    sqs.deleteMessage(r -> r.queueUrl(url).receiptHandle(received.getFirst().receiptHandle()));
   }
 
   private static double secondsSince(long startNanos) {

@@ -11,18 +11,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Switches nodes between the fourth release and the current build, and finalizes on request. */
+/** Switches nodes between a release and the current build, and finalizes on request. */
 final class ManualUpgrade {
-  private static final int OLD_LEVEL = 25;
-
+  private final Release release;
+  private final int oldLevel;
+  private final String heap;
   private final Map<NodeProcess, List<String>> usualLines = new HashMap<>();
 
-  static void finalizeUpgrade(TernCluster cluster) {
+  ManualUpgrade() {
+    this(Release.FOURTH, 25, "256m");
+  }
+
+  ManualUpgrade(Release release, int oldLevel, String heap) {
+    this.release = release;
+    this.oldLevel = oldLevel;
+    this.heap = heap;
+  }
+
+  void finalizeUpgrade(TernCluster cluster) {
     await()
         .atMost(Duration.ofMinutes(2))
         .untilAsserted(() ->
             assertThat(tern(cluster).run("cluster", "finalize").out())
-                .contains("rose from " + OLD_LEVEL));
+                .contains("rose from " + oldLevel));
   }
 
   private static Tern tern(TernCluster cluster) {
@@ -33,7 +44,7 @@ final class ManualUpgrade {
     ClusterSpec spec =
         nodes
             .partitions(1)
-            .heap("256m")
+            .heap(heap)
             .snapshotLogBytes(NewCheckpoints.LOG_BYTES)
             .leavesAtOnce()
             .withFlags("--manual-finalize");
@@ -42,7 +53,7 @@ final class ManualUpgrade {
         .atMost(Duration.ofMinutes(2))
         .until(() ->
             tern(cluster).run("cluster", "status", "--output=json").json().get("logic").asInt()
-                == OLD_LEVEL);
+                == oldLevel);
     return cluster;
   }
 
@@ -55,7 +66,7 @@ final class ManualUpgrade {
 
   void useOld(NodeProcess node) {
     node.reconfigure(
-        line -> Release.FOURTH.insteadOfTheBuild(usualLines.computeIfAbsent(node, _ -> line)));
+        line -> release.insteadOfTheBuild(usualLines.computeIfAbsent(node, _ -> line)));
   }
 
   void useNew(NodeProcess node) {

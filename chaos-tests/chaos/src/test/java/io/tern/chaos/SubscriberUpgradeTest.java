@@ -1,6 +1,5 @@
 package io.tern.chaos;
 
-import static io.tern.chaos.ManualUpgrade.finalizeUpgrade;
 import static io.tern.chaos.ManualUpgrade.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -86,13 +85,13 @@ class SubscriberUpgradeTest {
     return endpoints;
   }
 
-  private static void finalizeDespiteAKill(TernCluster cluster) {
+  private void finalizeDespiteAKill(TernCluster cluster) {
     NodeProcess node = cluster.node(0);
     double before =
         await()
             .atMost(Duration.ofMinutes(1))
             .until(() -> node.metric("tern_index_bytes"), bytes -> bytes > 0);
-    finalizeUpgrade(cluster);
+    upgrade.finalizeUpgrade(cluster);
     node.kill();
     node.start();
     node.awaitReady();

@@ -153,6 +153,18 @@ public enum Mutation {
               "= lastQueueMillis;",
               "= lastQueueMillis + 900_000;"))),
 
+  /** Not a bug either: ten minutes pass with each entry. */
+  RACING_TIME(
+      List.of(
+          new Edit(
+              "broker-server/runtime/src/main/java/io/tern/node/partition/EntryClock.java",
+              "final long firstQueueMillis;",
+              "volatile long firstQueueMillis;"),
+          new Edit(
+              "broker-server/runtime/src/main/java/io/tern/node/partition/EntryClock.java",
+              "return new EntryTime(",
+              "firstQueueMillis += 600_000; return new EntryTime("))),
+
   /** Leases run on the leader's wall clock, wherever it jumps. */
   CLOCK_NOT_CLAMPED(
       List.of(
