@@ -8,7 +8,10 @@ public final class IndexLimits {
    */
   public static final int STEP_MESSAGES = 1_000;
 
-  /** Up to so many large queues share a step of expiry; each costs range deletes. */
+  /**
+   * Up to so many large queues share a step of expiry; each costs range deletes. A change needs a
+   * level too.
+   */
   public static final int STEP_QUEUES = 8;
 
   /** Deduplication IDs that a queue or topic forgets in one step. A change needs a level too. */

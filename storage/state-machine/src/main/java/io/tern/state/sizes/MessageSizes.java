@@ -15,6 +15,7 @@ import io.tern.state.topic.Notification;
 import io.tern.state.topic.TopicView;
 import io.tern.state.topic.TopicsView;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -31,6 +32,11 @@ public final class MessageSizes {
   private static final long PARTITION = 0;
 
   private static final long NO_TOPIC = 0;
+
+  /** Added to the key of a purge or a deletion, for which no queue's total waits. */
+  private static final long AFTER_EXPIRIES = 1L << 62;
+
+  private static final int TURN_MESSAGES = IndexLimits.STEP_MESSAGES / IndexLimits.STEP_QUEUES;
 
   /**
    * Neighbouring messages that refer to neighbouring bodies, or that have the same size of their
@@ -155,17 +161,22 @@ public final class MessageSizes {
   }
 
   /**
-   * Takes out a bounded number of the messages that were removed at once.
+   * Takes out a bounded number of the messages that were removed at once. The first removals take
+   * turns.
    *
    * @param changed hears of each queue whose total has changed
    */
   public void removeStep(Consumer<QueueId> changed) {
-    for (int left = IndexLimits.STEP_MESSAGES; left > 0 && hasRemovals(); left--) {
-      long key = removals.firstKey();
-      Removal removal = removals.first().value();
+    long from = 0;
+    for (int done = 1; done <= IndexLimits.STEP_MESSAGES && hasRemovals(); done++) {
+      PagedMap.Entry<Removal> turn =
+          Objects.requireNonNullElseGet(removals.ceiling(from), removals::first);
+      from = turn.key() + (done % TURN_MESSAGES == 0 ? 1 : 0);
+      long key = turn.key() % AFTER_EXPIRIES;
+      Removal removal = turn.value();
       PagedMap.Entry<Run> next = runs.firstOf(key, 0);
       if (next == null || firstOf(next) > removal.upTo()) {
-        removals.remove(key);
+        removals.remove(turn.key());
       } else {
         long bytes = take(next, firstOf(next));
         Total total = totals.get(removal.queue());
@@ -210,8 +221,12 @@ public final class MessageSizes {
   }
 
   private void removeAllLater(QueueId queue) {
-    removeLater(queue, Long.MAX_VALUE);
-    totals.remove(queue.number());
+    Total total = totals.get(queue.number());
+    if (total != null) {
+      removals.remove(total.key());
+      removals.put(total.key() + AFTER_EXPIRIES, new Removal(queue.number(), Long.MAX_VALUE));
+      totals.remove(queue.number());
+    }
   }
 
   private static long firstOf(PagedMap.Entry<Run> run) {
