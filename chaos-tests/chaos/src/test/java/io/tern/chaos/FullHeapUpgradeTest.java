@@ -1,6 +1,7 @@
 package io.tern.chaos;
 
 import static io.tern.chaos.ManualUpgrade.restart;
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -69,8 +70,8 @@ class FullHeapUpgradeTest {
     assertSizes(cluster, queues, size, "rolled back");
 
     upgrade.useNew(node);
+    node.reconfigure(line -> line.stream().filter(not("--manual-finalize"::equals)).toList());
     restartWith(node, Mutation.SKIPPED_TIME);
-    upgrade.finalizeUpgrade(cluster);
     await("the heap has room")
         .atMost(Duration.ofMinutes(3))
         .ignoreException(RequestThrottledException.class)
