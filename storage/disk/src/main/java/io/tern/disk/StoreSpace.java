@@ -2,6 +2,7 @@ package io.tern.disk;
 
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;
+import io.tern.state.limits.DiskLimits;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.RocksDB;
@@ -32,6 +34,7 @@ public final class StoreSpace {
           // Deleted rows go when their tombstone reaches them; the last level needs no second pass.
           .setBottommostLevelCompaction(BottommostLevelCompaction.kSkip);
   private volatile boolean cancelled;
+  private long rounds;
 
   StoreSpace(Database database, RocksSettings settings) {
     this.database = database;
@@ -103,6 +106,7 @@ public final class StoreSpace {
   /**
    * One round of compacting, in the tables whose files hold at least that many bytes of deleted
    * rows. Deleted ranges are gone when it returns; rows that were deleted one by one go soon after.
+   * Some rounds also merge small files.
    *
    * @return about how many bytes are gone
    */
@@ -111,6 +115,11 @@ public final class StoreSpace {
         "compact deleted rows",
         open -> {
           try {
+            if (++rounds % DiskLimits.RECLAIM_TABLE_PAUSE_ROUNDS == 0) {
+              for (ColumnFamilyHandle family : database.allFamilies()) {
+                SmallFiles.merge(open, family);
+              }
+            }
             long bytes = 0;
             for (TableSpace table : tables.values()) {
               bytes += table.compact(open, leastBytes, compaction);

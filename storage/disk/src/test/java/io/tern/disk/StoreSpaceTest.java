@@ -117,6 +117,45 @@ class StoreSpaceTest {
   }
 
   @Test
+  void theFilesOfASlowBacklogAreMerged() {
+    for (long number = 1; number <= 20; number++) {
+      write(stored(PAYMENTS, number, "unread"));
+      compactMessages();
+    }
+    assertThat(messageFiles()).isGreaterThan(15);
+
+    for (int round = 0; round < DiskLimits.RECLAIM_TABLE_PAUSE_ROUNDS; round++) {
+      assertThat(space().compactDeleted(LEAST_BYTES)).isZero();
+    }
+
+    assertThat(messageFiles()).isOne();
+    assertThat(store.reader().read(PAYMENTS, LongStream.rangeClosed(1, 20).boxed().toList()))
+        .hasSize(20);
+  }
+
+  /** A busy neighbour's deletes cause such a compaction after each flush. */
+  private void compactMessages() {
+    var _ =
+        store
+            .database()
+            .use(
+                "compact",
+                open -> {
+                  open.compactRange(store.database().family(Table.MESSAGES));
+                  return true;
+                });
+  }
+
+  private long messageFiles() {
+    return store
+        .database()
+        .use(
+            "count files",
+            open ->
+                open.getColumnFamilyMetaData(store.database().family(Table.MESSAGES)).fileCount());
+  }
+
+  @Test
   void bodiesOfATopic() {
     fill(number -> List.of(TopicSamples.body(NEWS, number, noise())));
     write(new TopicChange.BodiesForgotten(NEWS, ROWS - 1));

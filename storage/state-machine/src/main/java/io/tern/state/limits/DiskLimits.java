@@ -35,6 +35,15 @@ public final class DiskLimits {
   /** A sweep adds one round to that pause for this many seeks. */
   public static final int RECLAIM_SWEEP_SEEKS_PER_ROUND = 20;
 
+  /** Neighbouring table files below this size are merged. */
+  public static final long SMALL_FILE_BYTES = 1L << 20;
+
+  /** Fewer small neighbours than this are left alone. */
+  public static final int LEAST_MERGED_FILES = 4;
+
+  /** The files of one merge. Closing a store waits for it. */
+  public static final int MOST_MERGED_FILES = 64;
+
   /** The smallest deleted range that is compacted. Estimates can be wrong by one message. */
   public static final long RECLAIM_RANGE_BYTES = 2L << 20;
 
