@@ -169,7 +169,7 @@ final class ChangeWriter implements AutoCloseable {
       case TopicChange.BodiesForgotten forgotten ->
           deleteUpTo(Table.BODIES, forgotten.topic(), forgotten.upTo());
       case TopicChange.BodiesFreed freed -> {
-        // RocksDB compacts files of single deletes by itself, wherever they lie.
+        // RocksDB compacts files of many single deletes by itself, and TableSweep finds the rest.
         for (long body = freed.first(); body <= freed.last(); body++) {
           batch.delete(database.family(Table.BODIES), Keys.body(freed.topic(), body));
         }

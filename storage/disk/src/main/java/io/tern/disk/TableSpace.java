@@ -3,9 +3,8 @@ package io.tern.disk;
 import io.tern.state.limits.DiskLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyHandle;
@@ -24,9 +23,13 @@ import org.rocksdb.SstFileMetaData;
  * a row. Used by {@link StoreSpace}.
  */
 final class TableSpace {
+  /** Follows every key. */
+  static final byte[] END = HexFormat.of().parseHex("ff".repeat(Keys.MAX_BYTES));
+
   private final int ownerBytes;
   private final ColumnFamilyHandle family;
   private final RocksSettings settings;
+  private final TableSweep sweep = new TableSweep(this);
 
   /** True at first: a checkpoint may hold rows that were deleted before the store was opened. */
   private final AtomicBoolean rangeDeleted = new AtomicBoolean(true);
@@ -36,14 +39,10 @@ final class TableSpace {
 
   private int searchPauseRounds;
   private int flushPauseRounds;
-  private int sweepPauseRounds = DiskLimits.RECLAIM_SWEEP_ROUNDS;
 
-  /** What the last sweep depended on. An idle table is not swept again. */
-  private List<Long> sweptState = List.of();
-
-  /** Keys without a live row, and the bytes that they still take in files. */
+  /** A range of keys, and the bytes that its deleted rows still take in files. */
   @SuppressWarnings("ArrayRecordComponent") // Keys as RocksDB takes them; never compared.
-  private record DeletedRange(byte[] from, byte[] to, long bytes) {}
+  record DeletedRange(byte[] from, byte[] to, long bytes) {}
 
   TableSpace(ColumnFamilyHandle family, int ownerBytes, RocksSettings settings) {
     this.ownerBytes = ownerBytes;
@@ -60,7 +59,6 @@ final class TableSpace {
   long compact(RocksDB open, long leastBytes, CompactRangeOptions options) throws RocksDBException {
     searchPauseRounds = Math.max(0, searchPauseRounds - 1);
     flushPauseRounds = Math.max(0, flushPauseRounds - 1);
-    sweepPauseRounds = Math.max(0, sweepPauseRounds - 1);
     long fileBytes = open.getLongProperty(family, "rocksdb.live-sst-files-size");
     if (fileBytes < leastBytes) {
       return 0;
@@ -71,37 +69,42 @@ final class TableSpace {
       open.flush(settings.flushOptions(), family);
       flushPauseRounds = DiskLimits.RECLAIM_TABLE_PAUSE_ROUNDS;
     }
+    long compactedBytes = compactRangeDeletes(open, leastBytes, options);
     // RocksDB counts deletes, not their bytes, and overlooks large messages among small ones.
     List<Long> state = List.of(fileBytes, deletes, Long.highestOneBit(leastBytes));
-    boolean sweeps = sweepPauseRounds == 0 && !state.equals(sweptState);
-    if (searchPauseRounds > 0
-        || !(rangeDeleted.getAndSet(false) || leftBytes >= leastBytes || sweeps)) {
+    return compactedBytes + compact(open, sweep.round(open, state), leastBytes, options);
+  }
+
+  private long compactRangeDeletes(RocksDB open, long leastBytes, CompactRangeOptions options)
+      throws RocksDBException {
+    if (searchPauseRounds > 0 || !(rangeDeleted.getAndSet(false) || leftBytes >= leastBytes)) {
       return 0;
     }
     // Should the search or a compaction fail, a later round tries again.
     leftBytes = Long.MAX_VALUE;
     searchPauseRounds = DiskLimits.RECLAIM_TABLE_PAUSE_ROUNDS;
     List<DeletedRange> ranges = new ArrayList<>();
-    NavigableSet<byte[]> fileStarts = new TreeSet<>(Arrays::compareUnsigned);
-    if (sweeps) {
-      files(open).forEach(file -> fileStarts.add(file.smallestKey()));
-    }
-    int seeks = search(open, fileStarts, ranges);
-    long foundBytes = ranges.stream().mapToLong(DeletedRange::bytes).sum();
-    long compactedBytes = foundBytes >= leastBytes ? foundBytes : 0;
-    if (compactedBytes > 0) {
-      for (DeletedRange range : ranges) {
-        open.compactRange(family, range.from(), range.to(), options);
-      }
-    }
-    leftBytes = foundBytes - compactedBytes;
+    int seeks = search(open, ranges);
+    long compactedBytes = compact(open, ranges, leastBytes, options);
+    leftBytes = bytesOf(ranges) - compactedBytes;
     searchPauseRounds = Math.min(searchPauseRounds, seeks / DiskLimits.RECLAIM_SEEKS_PER_ROUND);
-    if (sweeps) {
-      sweptState = state;
-      sweepPauseRounds =
-          DiskLimits.RECLAIM_SWEEP_ROUNDS + seeks / DiskLimits.RECLAIM_SWEEP_SEEKS_PER_ROUND;
-    }
     return compactedBytes;
+  }
+
+  private long compact(
+      RocksDB open, List<DeletedRange> ranges, long leastBytes, CompactRangeOptions options)
+      throws RocksDBException {
+    if (bytesOf(ranges) < leastBytes) {
+      return 0;
+    }
+    for (DeletedRange range : ranges) {
+      open.compactRange(family, range.from(), range.to(), options);
+    }
+    return bytesOf(ranges);
+  }
+
+  private static long bytesOf(List<DeletedRange> ranges) {
+    return ranges.stream().mapToLong(DeletedRange::bytes).sum();
   }
 
   /**
@@ -122,50 +125,53 @@ final class TableSpace {
     return (deletes - puts) * rowBytes;
   }
 
-  private Stream<SstFileMetaData> files(RocksDB open) {
+  Stream<SstFileMetaData> files(RocksDB open) {
     return open.getColumnFamilyMetaData(family).levels().stream()
         .flatMap(level -> level.files().stream());
   }
 
+  RocksIterator rows(RocksDB open) {
+    return open.newIterator(family, settings.scanOptions());
+  }
+
   /**
    * A range delete removes the oldest rows of an owner, so they lie before its first live row.
-   * Seeks once for each owner that has rows and for each of those further keys, and returns how
-   * often.
+   * Seeks once for each owner that has rows, and returns how often.
    */
-  private int search(RocksDB open, NavigableSet<byte[]> further, List<DeletedRange> found)
-      throws RocksDBException {
-    byte[] end = new byte[Keys.MAX_BYTES];
-    Arrays.fill(end, (byte) 0xff);
-    try (RocksIterator rows = open.newIterator(family, settings.scanOptions())) {
-      byte[] from = new byte[ownerBytes];
-      for (int seeks = 1; ; seeks++) {
+  private int search(RocksDB open, List<DeletedRange> found) throws RocksDBException {
+    try (RocksIterator rows = rows(open)) {
+      int seeks = 0;
+      for (byte[] from = new byte[ownerBytes]; !Arrays.equals(from, END); seeks++) {
         rows.seek(from);
-        rows.status();
-        byte[] to = rows.isValid() ? rows.key() : end;
+        byte[] to = keyOf(rows);
         long bytes = bytesInFiles(open, from, to);
         if (bytes >= DiskLimits.RECLAIM_RANGE_BYTES) {
           found.add(new DeletedRange(from, to, bytes));
         }
-        from = Arrays.copyOf(to, ownerBytes);
-        if (!increment(from)) {
-          return seeks;
-        }
-        byte[] next = further.higher(to);
-        if (next != null && Arrays.compareUnsigned(next, from) < 0) {
-          from = next;
-        }
+        from = nextOwner(to);
       }
+      return seeks;
     }
   }
 
-  /** Makes it the next owner; false if there can be none. */
-  private static boolean increment(byte[] owner) {
+  /** The current key, or {@link #END} after the last row. */
+  static byte[] keyOf(RocksIterator rows) throws RocksDBException {
+    if (rows.isValid()) {
+      return rows.key();
+    }
+    rows.status();
+    return END;
+  }
+
+  /** The first key after all keys of the same owner, or {@link #END}. */
+  byte[] nextOwner(byte[] key) {
+    byte[] owner = Arrays.copyOf(key, ownerBytes);
     for (int i = owner.length - 1; i >= 0; i--) {
       if (++owner[i] != 0) {
-        return true;
+        return owner;
       }
     }
-    return false;
+    return END;
   }
 
   long bytesInFiles(RocksDB open, byte[] from, byte[] to) {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deleted rows leave the files of a real database, and no other row does. */
 class StoreSpaceTest {
@@ -106,14 +107,42 @@ class StoreSpaceTest {
     LongStream.rangeClosed(2, 2_000).forEach(n -> write(stored(PAYMENTS, n, "small")));
     LongStream.rangeClosed(1, ROWS).forEach(n -> write(new Change.MessageRemoved(ORDERS, n)));
 
-    long compactedBytes = 0;
-    for (int round = 0; round < DiskLimits.RECLAIM_SWEEP_ROUNDS; round++) {
-      compactedBytes += space().compactDeleted(LEAST_BYTES);
-    }
-
-    assertThat(compactedBytes).isGreaterThan(LEAST_BYTES);
+    assertThat(sweep()).isGreaterThan(LEAST_BYTES);
     assertSpaceReturns();
     assertThat(store.reader().read(ORDERS, 0)).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 30, 100})
+  void largeBodiesBetweenSmallOnesThatStay(int small) {
+    int stride = small + 1;
+    fill(number ->
+        LongStream.range(0, stride)
+            .<Change>mapToObj(
+                i -> TopicSamples.body(NEWS, number * stride + i, i == 0 ? noise() : "stays"))
+            .toList());
+    for (long number = 1; number <= ROWS; number++) {
+      write(
+          new TopicChange.BodiesFreed(NEWS, number * stride, number * stride),
+          TopicSamples.body(NEWS, (ROWS + 1) * stride + number, "arrives"));
+    }
+
+    assertThat(sweep()).isGreaterThan(LEAST_BYTES);
+    assertSpaceReturns();
+    assertThat(store.reader().body(NEWS, stride + 1)).isPresent();
+  }
+
+  @Test
+  void aSweepLeavesALiveBacklogAlone() {
+    fillOrders();
+
+    assertThat(sweep()).isZero();
+  }
+
+  private long sweep() {
+    return LongStream.range(0, DiskLimits.RECLAIM_SWEEP_ROUNDS)
+        .map(_ -> space().compactDeleted(LEAST_BYTES))
+        .sum();
   }
 
   @Test

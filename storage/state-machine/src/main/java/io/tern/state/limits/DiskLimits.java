@@ -29,11 +29,14 @@ public final class DiskLimits {
   /** A search for deleted ranges is followed by a pause of one round for this many seeks. */
   public static final int RECLAIM_SEEKS_PER_ROUND = 200;
 
-  /** Rounds between two sweeps of a table for files whose rows were deleted one by one. */
+  /** Rounds between two steps of a table's sweep for rows that were deleted one by one. */
   public static final int RECLAIM_SWEEP_ROUNDS = 30;
 
-  /** A sweep adds one round to that pause for this many seeks. */
-  public static final int RECLAIM_SWEEP_SEEKS_PER_ROUND = 20;
+  /** The live rows that one step of a sweep reads where it finds nothing to free. */
+  public static final long RECLAIM_SWEEP_BYTES = 32L << 20;
+
+  /** The live rows of one sample of a sweep. */
+  public static final long RECLAIM_SAMPLE_BYTES = 512L << 10;
 
   /** Neighbouring table files below this size are merged. */
   public static final long SMALL_FILE_BYTES = 1L << 20;
