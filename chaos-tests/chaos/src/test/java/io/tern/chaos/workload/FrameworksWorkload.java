@@ -130,7 +130,11 @@ final class FrameworksWorkload implements LoadedWorkload {
   @Override
   public void drain() {
     try (sqs) {
-      connectors.repeat(() -> connectors.areAllAmong(arrived));
+      // sqs-consumer takes one message at a time, and can be minutes behind.
+      for (int before = -1; before < arrived.size(); ) {
+        before = arrived.size();
+        connectors.repeat(() -> connectors.areAllAmong(arrived));
+      }
       Concurrently.forEach(containers, SqsMessageListenerContainer::stop);
       for (ClientProcess script : scripts) {
         script.close();
