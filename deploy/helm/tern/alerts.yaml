@@ -136,6 +136,14 @@
   labels: {severity: warning}
   annotations:
     summary: New messages are throttled for the {{ $labels.resource }} of account {{ $labels.account }}.
+- alert: TernPartitionSaturated
+  expr: max by (partition, account, resource) (tern_partition_busy_ratio{NODES}) > 0.7
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: >-
+      Partition {{ $labels.partition }} is near its maximum throughput, mostly because of {{ $labels.resource }}.
+      Use batches, spread a standard queue, or divide the traffic.
 - alert: TernResourceFailing
   expr: max by (type, resource) (tern_resource_failing{NODES}) > 0
   for: 5m

@@ -2,6 +2,7 @@ package io.tern.node;
 
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.cluster.BackupRecord;
+import io.tern.node.cluster.CapacityGauge;
 import io.tern.node.cluster.CatalogueListeners;
 import io.tern.node.cluster.ClusterOperations;
 import io.tern.node.cluster.ClusterReport;
@@ -11,6 +12,7 @@ import io.tern.node.cluster.IdentityRecord;
 import io.tern.node.cluster.LeaderTransfer;
 import io.tern.node.cluster.NodeReachability;
 import io.tern.node.cluster.NodeRefused;
+import io.tern.node.cluster.NodeStatus;
 import io.tern.node.cluster.PeerAddresses;
 import io.tern.node.cluster.PeerOrders;
 import io.tern.node.cluster.Registration;
@@ -34,6 +36,7 @@ import io.tern.node.partition.RetryingBarrier;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.RaftSettings;
+import io.tern.node.raft.RoundWorker;
 import io.tern.node.raft.disk.DiskReserve;
 import io.tern.node.raft.disk.SpaceReclaimer;
 import io.tern.node.raft.segments.SegmentMaintenance;
@@ -54,6 +57,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -76,6 +80,7 @@ final class NodeMembers {
   private final DiskReserve reserve;
   private final SpaceReclaimer reclaimer;
   private final SegmentQuota quota;
+  private final CapacityGauge capacity;
   private final SegmentMaintenance segments;
   private final CatalogueListeners listeners;
   private final Registration registration;
@@ -110,9 +115,9 @@ final class NodeMembers {
         new PeerAddresses(
             here, config.nodeId(), folder.disk(), mirror::cluster, this::leaders, peers);
     this.admission = new GreetingService(config, folder, this::knownPeers);
+    this.capacity = new CapacityGauge(raft, config.dataDirectory());
     this.orders =
-        new ReplicaOrders(
-            peer, raft, quota::statuses, diskWork, new LeaderTransfer(router, raft)::to);
+        new ReplicaOrders(peer, raft, this::status, diskWork, new LeaderTransfer(router, raft)::to);
     PeerOrders everywhere = new PeerOrders(peer, orders, peers);
     RemoteReplicas replicas = new RemoteReplicas(everywhere, mirror::cluster, this::catalogue);
     this.work = replicas;
@@ -153,6 +158,10 @@ final class NodeMembers {
         clock);
   }
 
+  private NodeStatus status() {
+    return new NodeStatus(quota.statuses(), capacity.last());
+  }
+
   private static RegisterNode request(String peer, TernConfig config) {
     return Registration.of(new PeerId(peer), config.self(), FeatureLevel.newest());
   }
@@ -169,14 +178,14 @@ final class NodeMembers {
         diskWork);
   }
 
-  private static ClusterOperations operations(
+  private ClusterOperations operations(
       RaftNode raft, CatalogueMirror mirror, PartitionRouter router, WallClock clock) {
     RetryingBarrier caughtUp =
         new RetryingBarrier(() -> raft.barrier(PartitionId.CATALOGUE), clock);
     BackupRecord backups =
         new BackupRecord(
             router, mirror::resource, caughtUp, clock::wallMillis, () -> mirror.cluster().logic());
-    return new ClusterOperations(router, mirror::cluster, caughtUp, backups);
+    return new ClusterOperations(router, mirror::cluster, caughtUp, work, backups);
   }
 
   private static KnownPeer known(String peer, Member self) {
@@ -200,6 +209,12 @@ final class NodeMembers {
     logs.readers().show(metrics);
     PeriodicTask.start(
         timer, "checking which nodes are reachable", Limits.METERS_MILLIS, reach::look);
+    Executor measuring = RoundWorker.named("capacity");
+    PeriodicTask.start(
+        timer,
+        "measuring the room for replicas",
+        ClusterLimits.LOOK_MILLIS,
+        () -> measuring.execute(capacity::measure));
     PeriodicTask.start(timer, "watching the disks", DiskLimits.DISK_WATCH_MILLIS, this::watchDisks);
     PeriodicTask.start(
         timer, "freeing disk space", DiskLimits.RECLAIM_ROUND_MILLIS, reclaimer::beginRound);

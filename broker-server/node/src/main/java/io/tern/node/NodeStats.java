@@ -3,6 +3,7 @@ package io.tern.node;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.cluster.NodeReachability;
 import io.tern.node.cluster.ReplicaStateReader;
+import io.tern.node.cluster.Saturation;
 import io.tern.node.config.HeapBudget;
 import io.tern.node.config.PeriodicTask;
 import io.tern.node.config.TernConfig;
@@ -176,6 +177,7 @@ public final class NodeStats implements AutoCloseable {
     metrics.gauge(MeterName.DISK_SIZE, () -> data.toFile().getTotalSpace());
     components.show(metrics);
     ReplicaStateReader ofPartitions = new ReplicaStateReader(raft, router::term, metrics);
+    Saturation saturation = new Saturation(mirror, metrics);
     thread.execute(() -> days.load(daysFile));
     PeriodicTask.start(
         thread, "saving the chart history", StatsLimits.DAY_STEP_MILLIS, () -> days.save(daysFile));
@@ -189,6 +191,7 @@ public final class NodeStats implements AutoCloseable {
           metrics.connectors().show();
           failing.read();
           ofPartitions.read();
+          saturation.read(raft.statuses());
           signs.read(metrics.samples(watched), clock.wallMillis());
           vitals.read(
               metrics.samples(NodeVitals.METERS), clock.monotonicNanos(), clock.wallMillis());

@@ -130,8 +130,8 @@ final class ServeCommand implements Callable<Integer> {
       names = "--partitions",
       defaultValue = "0",
       description =
-          "The number of data partitions of a new cluster. 0 means 2 for a single node and 6"
-              + " otherwise. It has no effect after the first start.")
+          "A fixed number of data partitions for a new cluster. With 0, a cluster has one for"
+              + " each node, at least 2, and adds more as it grows.")
   private int partitions;
 
   @CommandLine.Option(
@@ -279,7 +279,10 @@ final class ServeCommand implements Callable<Integer> {
       require(
           snapshotLogBytes > 0,
           "--snapshot-log-bytes is " + snapshotLogBytes + "; it must be above 0");
-      int chosen = partitions > 0 ? partitions : cluster.firstNodes() == 1 ? 2 : 6;
+      int chosen =
+          partitions > 0
+              ? partitions
+              : Math.clamp(cluster.firstNodes(), 2, ClusterLimits.NODE_REPLICAS);
       boolean isLoopback = AccessOptions.isLoopback(host);
       AccessConfig accessConfig = access.config(isLoopback || testMode.isOn());
       testMode.check(cluster, accessConfig);
@@ -306,7 +309,8 @@ final class ServeCommand implements Callable<Integer> {
           testMode.isOn(),
           new TernConfig.Lifecycle(
               restore.filling(data, nodeId, Services::machines),
-              cluster.isFinalizedManually() && !testMode.isOn()));
+              cluster.isFinalizedManually() && !testMode.isOn(),
+              partitions > 0));
     } catch (IllegalArgumentException mistake) {
       throw mistake(mistake);
     }

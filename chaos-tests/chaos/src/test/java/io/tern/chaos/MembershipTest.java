@@ -18,32 +18,31 @@ import org.junit.jupiter.api.Test;
 class MembershipTest {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 
-  /** What a cluster has that begins with three nodes, and one that begins with a node alone. */
   private static final int PARTITIONS = 6;
 
-  private static final int PARTITIONS_OF_ONE = 2;
-
+  /** The number of partitions is the default, so it follows the nodes. */
   @Test
-  void threeNodesBecomeSixAndThreeOthersAgain() {
+  void threeNodesBecomeNineAndThreeOthersAgain() {
     try (TernCluster cluster =
-            TernCluster.start(ClusterSpec.ofNodes("grow", 3).partitions(PARTITIONS).relaxed());
+            TernCluster.start(
+                ClusterSpec.ofNodes("grow", 3).partitions(0).relaxed().leavesAtOnce());
         FaultRun run = FaultRun.start(cluster)) {
-      for (int i = 0; i < 3; i++) {
+      for (int i = 0; i < 6; i++) {
         cluster.join().awaitReady();
         run.awaitSends();
       }
-      awaitEvenReplicas(cluster.nodes());
+      awaitEvenReplicas(cluster.nodes(), 9);
       run.awaitSends();
       List<NodeProcess> stay = new ArrayList<>(cluster.nodes());
-      for (String leaving : List.of("n1", "n5", "n6")) {
+      for (String leaving : List.of("n1", "n5", "n6", "n7", "n8", "n9")) {
         NodeProcess node =
             stay.stream().filter(each -> nameOf(each).equals(leaving)).findFirst().orElseThrow();
         stay.remove(node);
         remove(node, stay.getFirst());
         run.awaitSends();
       }
-      awaitEvenReplicas(stay);
-      run.finish("three nodes become six, and three others again");
+      awaitEvenReplicas(stay, 9);
+      run.finish("three nodes become nine, and three others again");
     }
   }
 
@@ -56,7 +55,7 @@ class MembershipTest {
         cluster.join().awaitReady();
         run.awaitSends();
       }
-      awaitEvenReplicas(cluster.nodes(), PARTITIONS_OF_ONE);
+      awaitEvenReplicas(cluster.nodes(), 3);
       // The clients know the first one only.
       run.kill(cluster.node(1));
       run.awaitSends();

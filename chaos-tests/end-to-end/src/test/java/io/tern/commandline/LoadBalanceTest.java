@@ -63,6 +63,14 @@ class LoadBalanceTest {
           .untilAsserted(() ->
               assertThat(tern.run("cluster", "status").done().out())
                   .contains("BUSIEST PARTITIONS", "queue orders (", "stream clicks ("));
+
+      IntStream.range(0, 2).forEach(_ -> keepSending(sqs, create(sqs, "orders")));
+      await()
+          .atMost(WITHIN)
+          .pollInterval(Duration.ofSeconds(1))
+          .untilAsserted(() ->
+              assertThat(cluster.node(0).metrics())
+                  .containsPattern("tern_partition_busy_ratio.*resource=\"queue orders\""));
     }
   }
 

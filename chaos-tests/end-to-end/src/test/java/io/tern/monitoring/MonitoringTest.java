@@ -50,6 +50,7 @@ class MonitoringTest {
           "TernMappingFailing",
           "TernResourceFailing",
           "TernBacklogThrottled",
+          "TernPartitionSaturated",
           "TernRecordsDiscarded",
           "TernConnectorBehind",
           "TernLinkFailing",

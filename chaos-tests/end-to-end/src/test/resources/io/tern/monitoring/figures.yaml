@@ -317,6 +317,10 @@ tests:
         values: 1x20
       - series: lambda_mapping_failing{job="tern",instance="n1",region="r",account="0",mapping="dead"}
         values: 1x20
+      - series: tern_partition_busy_ratio{job="tern",instance="n1",partition="1",account="0",resource="queue orders"}
+        values: 0.9x10
+      - series: tern_partition_busy_ratio{job="tern",instance="n1",partition="2",account="0",resource="queue mail"}
+        values: 0.6x10
       - series: tern_backlog_throttled{job="tern",instance="n1",reason="disk",account="0",resource="queue orders"}
         values: 1x20
       - series: tern_resource_failing{job="tern",instance="n1",type="AWS::Scheduler::ScheduleGroup",resource="stuck"}
@@ -358,6 +362,12 @@ tests:
           - exp_labels: {severity: warning, region: r, account: "0", delivery_stream: logs}
             exp_annotations:
               summary: Delivery stream logs is failing. Its records wait, and are lost when they expire.
+      - alertname: TernPartitionSaturated
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, partition: "1", account: "0", resource: queue orders}
+            exp_annotations:
+              summary: Partition 1 is near its maximum throughput, mostly because of queue orders. Use batches, spread a standard queue, or divide the traffic.
       - alertname: TernBacklogThrottled
         eval_time: 6m
         exp_alerts:

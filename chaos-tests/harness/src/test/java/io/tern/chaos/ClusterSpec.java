@@ -12,15 +12,15 @@ public record ClusterSpec(
   private static final String PARTITIONS = "--partitions";
 
   /**
-   * The rules of SQS as they are, the 60-second waits included. Several nodes have half of the
-   * usual partitions: a start is hardly anything else than opening them.
+   * The rules of SQS as they are, the 60-second waits included. Several nodes have three
+   * partitions, also after more nodes have joined.
    */
   public static ClusterSpec ofNodes(String name, int nodeCount) {
     return new ClusterSpec(
         name, nodeCount, nodeCount == 1 ? List.of() : List.of(PARTITIONS, "3"), false);
   }
 
-  /** With so many data partitions. */
+  /** With so many data partitions; with 0, their number follows the nodes. */
   public ClusterSpec partitions(int count) {
     List<String> flags = new ArrayList<>(extraFlags);
     int given = flags.indexOf(PARTITIONS);

@@ -150,7 +150,7 @@ public final class NodeProcess {
   }
 
   /** What the node says of its replicas; empty while it cannot be asked. */
-  List<ReplicaState> replicas() {
+  public List<ReplicaState> replicas() {
     try {
       return ReplicaState.of(get("/replicas").body());
     } catch (UncheckedIOException notListening) {

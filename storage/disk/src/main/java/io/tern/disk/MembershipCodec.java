@@ -16,6 +16,7 @@ import io.tern.state.catalogue.MembershipImage;
 import io.tern.state.catalogue.NodeAddresses;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
+import io.tern.state.catalogue.PartitionChoice;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
 import io.tern.state.catalogue.ReplicaMove;
@@ -44,7 +45,11 @@ final class MembershipCodec {
                   .setState(state(set.state()))
                   .build());
       case MembershipCommand.AddPartitions add ->
-          words.setAddPartitions(AddPartitions.newBuilder().setTotal(add.total()).build());
+          words.setAddPartitions(
+              AddPartitions.newBuilder()
+                  .setTotal(add.total())
+                  .setAutomatic(add.automatic())
+                  .build());
       case MembershipCommand.RecordPlacement record ->
           words.setRecordPlacement(
               RecordPlacement.newBuilder().setPlacement(placement(record.placement())).build());
@@ -68,7 +73,7 @@ final class MembershipCodec {
   }
 
   static MembershipCommand add(AddPartitions words) {
-    return new MembershipCommand.AddPartitions(words.getTotal());
+    return new MembershipCommand.AddPartitions(words.getTotal(), words.getAutomatic());
   }
 
   static MembershipCommand record(RecordPlacement words) {
@@ -213,15 +218,24 @@ final class MembershipCodec {
   }
 
   private static io.tern.proto.log.ClusterSettings settings(ClusterSettings settings) {
-    return io.tern.proto.log.ClusterSettings.newBuilder()
-        .setReplicas(settings.replicas())
-        .setLeaderZone(settings.leaderZone())
-        .build();
+    var words =
+        io.tern.proto.log.ClusterSettings.newBuilder()
+            .setReplicas(settings.replicas())
+            .setLeaderZone(settings.leaderZone());
+    if (settings.partitions() != PartitionChoice.UNDECIDED) {
+      words.setAutomaticPartitions(settings.partitions() == PartitionChoice.AUTOMATIC);
+    }
+    return words.build();
   }
 
   private static ClusterSettings settings(io.tern.proto.log.ClusterSettings words) {
     Known.all(words);
-    return new ClusterSettings(words.getReplicas(), words.getLeaderZone());
+    PartitionChoice choice =
+        words.getAutomaticPartitions() ? PartitionChoice.AUTOMATIC : PartitionChoice.FIXED;
+    return new ClusterSettings(
+        words.getReplicas(),
+        words.getLeaderZone(),
+        words.hasAutomaticPartitions() ? choice : PartitionChoice.UNDECIDED);
   }
 
   private MembershipCodec() {}

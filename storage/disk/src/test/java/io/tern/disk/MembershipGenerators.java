@@ -49,7 +49,7 @@ final class MembershipGenerators {
                 in.draw(INTEGERS))),
         generator(in ->
             new MembershipCommand.SetNodeState(in.draw(PEERS), in.draw(anyOf(NodeState.values())))),
-        INTEGERS.map(MembershipCommand.AddPartitions::new),
+        INTEGERS.map(total -> new MembershipCommand.AddPartitions(total, total % 2 == 0)),
         placements.map(MembershipCommand.RecordPlacement::new),
         generator(in -> new ClusterSettings(in.draw(INTEGERS), in.draw(TEXTS)))
             .map(MembershipCommand.ChangeSettings::new),

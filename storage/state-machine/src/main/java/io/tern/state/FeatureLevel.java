@@ -88,7 +88,11 @@ public enum FeatureLevel {
       "2027-01-04",
       "Each platform application has its own subscriber lists and its own queue for direct messages, and a broadcast records its open calls."),
   ENDPOINT_EVENTS(
-      32, "2027-01-04", "A change of a platform endpoint stores an event until it is published.");
+      32, "2027-01-04", "A change of a platform endpoint stores an event until it is published."),
+  AUTOMATIC_PARTITIONS(
+      33,
+      "2027-01-04",
+      "The catalogue records whether the number of partitions follows the nodes.");
 
   private final int level;
   private final String since;

@@ -22,8 +22,18 @@ public sealed interface MembershipCommand extends Command.CatalogueCommand {
   /** An operator drains, removes or reactivates a node. */
   record SetNodeState(PeerId peer, NodeState state) implements MembershipCommand {}
 
-  /** The cluster has so many data partitions in all from now on, never fewer than before. */
-  record AddPartitions(int total) implements MembershipCommand {}
+  /**
+   * The cluster has so many data partitions in all from now on, never fewer than before.
+   *
+   * @param automatic whether the controller follows the nodes. The reply to that is Outdated once
+   *     an operator has chosen a number.
+   */
+  record AddPartitions(int total, boolean automatic) implements MembershipCommand {
+    /** An operator's choice. */
+    public AddPartitions(int total) {
+      this(total, false);
+    }
+  }
 
   /**
    * Records the placement that follows from the one before it. The reply is Outdated when another

@@ -1,6 +1,7 @@
 package io.tern.state;
 
 import io.tern.state.catalogue.NodeDefinition;
+import io.tern.state.catalogue.PartitionChoice;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
 import io.tern.state.catalogue.ReplicaMove;
@@ -37,6 +38,9 @@ record MembershipHash(LongConsumer mix) {
         mix.accept(74);
         mix.accept(c.settings().replicas());
         text(c.settings().leaderZone());
+        if (c.settings().partitions() != PartitionChoice.UNDECIDED) {
+          text(c.settings().partitions().name());
+        }
       }
     }
   }

@@ -49,8 +49,8 @@ public final class ChangeSettings implements Callable<Integer> {
       names = "--partitions",
       paramLabel = "N",
       description =
-          "The total number of data partitions, which cannot be reduced. New queues go to"
-              + " the new partitions, and existing queues stay where they are.")
+          "A fixed number of data partitions, which cannot be reduced and no longer follows the"
+              + " nodes. Existing queues stay where they are.")
   private @Nullable Integer partitions;
 
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
@@ -65,7 +65,6 @@ public final class ChangeSettings implements Callable<Integer> {
   }
 
   private Answer changed(Session session) {
-    ClusterSettings settings = null;
     if (replicas != null || leaderZone != null) {
       ChangeSettingsRequest.Builder request = ChangeSettingsRequest.newBuilder();
       if (replicas != null) {
@@ -74,7 +73,7 @@ public final class ChangeSettings implements Callable<Integer> {
       if (leaderZone != null) {
         request.setLeaderZone(leaderZone);
       }
-      settings = session.cluster().changeSettings(request.build()).getSettings();
+      var _ = session.cluster().changeSettings(request.build());
     }
     if (partitions != null) {
       var _ =
@@ -85,7 +84,7 @@ public final class ChangeSettings implements Callable<Integer> {
     DescribeClusterResult cluster =
         session.cluster().describeCluster(DescribeClusterRequest.getDefaultInstance());
     int total = partitions != null ? partitions : cluster.getPartitionsCount() - 1;
-    return answer(settings != null ? settings : cluster.getSettings(), total);
+    return answer(cluster.getSettings(), total);
   }
 
   private static Answer answer(ClusterSettings settings, int partitions) {
@@ -95,10 +94,12 @@ public final class ChangeSettings implements Callable<Integer> {
             List.of(
                 List.of("replicas", Integer.toString(settings.getReplicas())),
                 List.of("leader zone", zone.isEmpty() ? "any" : zone),
-                List.of("partitions", Integer.toString(partitions)))),
+                List.of("partitions", Integer.toString(partitions)),
+                List.of("follow nodes", settings.getAutomaticPartitions() ? "yes" : "no"))),
         Value.fields()
             .with("replicas", settings.getReplicas())
             .with("leaderZone", zone)
-            .with("partitions", partitions));
+            .with("partitions", partitions)
+            .with("automaticPartitions", settings.getAutomaticPartitions()));
   }
 }

@@ -4,6 +4,7 @@ import io.tern.node.metrics.MeterName;
 import io.tern.node.service.AlertRule;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.Severity;
+import io.tern.state.limits.LoadLimits;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -150,6 +151,14 @@ enum Alert {
               "{resource} of {account}",
               "New messages are throttled for the {resource} of account {account} (reason: {reason}).",
               "Consume or purge its messages, shorten its retention, or give it more room."),
+          new AlertRule(
+              "TernPartitionSaturated",
+              MeterName.PARTITION_BUSY,
+              LoadLimits.SATURATED,
+              5,
+              "partition {partition}",
+              "Partition {partition} is near its maximum throughput, mostly because of {resource}.",
+              "Use batches, spread a standard queue with \"tern queue spread\", or divide the traffic among more queues or topics."),
           new AlertRule(
               "TernResourceFailing",
               MeterName.RESOURCE_FAILING,

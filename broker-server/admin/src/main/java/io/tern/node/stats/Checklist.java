@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  */
 record Checklist(GetClusterMapResult map, boolean requiresAuthentication, long nowMillis) {
   private static final int ZONES = 3;
-  private static final long BESIDE_HEAP_BYTES = 3L << 29;
+  private static final long LEAST_BESIDE_HEAP_BYTES = 640L << 20;
+  private static final long MOST_BESIDE_HEAP_BYTES = 3L << 29;
   private static final long CLOCK_MILLIS = 1_000;
 
   /** As the default of {@code --max-age}. */
@@ -112,15 +113,21 @@ record Checklist(GetClusterMapResult map, boolean requiresAuthentication, long n
             "Give all nodes a master key with --master-key-file (chart: encryption.secret)."));
   }
 
+  /** RocksDB's caches and the buffers outside the heap are sized by the heap. */
+  private static long neededBytes(long heapBytes) {
+    return heapBytes
+        + Math.clamp(heapBytes * 3 / 2, LEAST_BESIDE_HEAP_BYTES, MOST_BESIDE_HEAP_BYTES);
+  }
+
   private List<ProductionCheck> machines() {
     return List.of(
         check(
             "memory",
-            "Every node has 1.5 GiB beside its heap.",
+            "Every node has enough memory beside its heap.",
             on(
-                node -> node.getMemoryBytes() < node.getHeapMaxBytes() + BESIDE_HEAP_BYTES,
-                "Less than 1.5 GiB of memory is left beside the heap on %s."),
-            "Add memory or reduce the heap (chart: resources.limits.memory and heap)."),
+                node -> node.getMemoryBytes() < neededBytes(node.getHeapMaxBytes()),
+                "Too little memory is left beside the heap on %s."),
+            "Leave 1.5 times the heap beside it, from 640 MiB to 1.5 GiB (chart: resources.limits.memory and heap)."),
         check(
             "heap",
             "Every heap has room for more messages.",

@@ -19,15 +19,12 @@ import io.tern.state.MembershipCommand.SetNodeState;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.ClusterSettings;
-import io.tern.state.catalogue.MembershipView;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
+import io.tern.state.catalogue.PartitionChoice;
 import io.tern.state.limits.ErrorCode;
-import io.tern.state.placement.PlacementLimits;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -40,6 +37,7 @@ public final class ClusterOperations {
   private final Supplier<KnownCluster> cluster;
   private final Supplier<CompletableFuture<Void>> caughtUp;
   private final BackupRecord backups;
+  private final RoomCheck room;
 
   /**
    * @param caughtUp ends when this node knows all that the catalogue took before the call
@@ -48,7 +46,9 @@ public final class ClusterOperations {
       CommandSender sender,
       Supplier<KnownCluster> cluster,
       Supplier<CompletableFuture<Void>> caughtUp,
+      ReplicaWork work,
       BackupRecord backups) {
+    this.room = new RoomCheck(cluster, work);
     this.sender = sender;
     this.cluster = cluster;
     this.caughtUp = caughtUp;
@@ -91,33 +91,19 @@ public final class ClusterOperations {
                     + name
                     + "\" was removed permanently. It can join again with an empty data directory.");
           }
-          return ask(new SetNodeState(node.peer(), state));
+          SetNodeState command = new SetNodeState(node.peer(), state);
+          return state.isGone()
+              ? room.forRemoval(node).thenCompose(_ -> ask(command))
+              : ask(command);
         });
   }
 
   public CompletableFuture<AddPartitionsResult> addPartitions(AddPartitionsRequest request) {
     return caughtUp
         .get()
-        .thenCompose(_ -> {
-          requireRoom(request.getTotal());
-          return ask(new AddPartitions(request.getTotal()));
-        })
+        .thenCompose(_ -> room.forPartitions(request.getTotal()))
+        .thenCompose(_ -> ask(new AddPartitions(request.getTotal())))
         .thenApply(_ -> AddPartitionsResult.getDefaultInstance());
-  }
-
-  /** Partitions beyond that would wait for more nodes, and new queues with them. */
-  private void requireRoom(int partitions) {
-    MembershipView known = cluster.get().membership();
-    Map<String, Integer> zones = new TreeMap<>();
-    for (NodeDefinition node : known.nodes()) {
-      if (node.state() == NodeState.ACTIVE) {
-        zones.merge(node.zone(), 1, Integer::sum);
-      }
-    }
-    int most = PlacementLimits.partitions(zones.values(), known.settings().replicas());
-    if (partitions > Math.max(most, cluster.get().dataPartitions())) {
-      throw refused("The current nodes can hold at most " + most + " partitions. Add nodes first.");
-    }
   }
 
   public CompletableFuture<ChangeSettingsResult> changeSettings(ChangeSettingsRequest request) {
@@ -131,8 +117,10 @@ public final class ClusterOperations {
                   request.hasLeaderZone() ? request.getLeaderZone() : now.leaderZone());
           requireZone(next.leaderZone());
           return ask(new ChangeSettings(next))
-              .thenApply(
-                  _ -> ChangeSettingsResult.newBuilder().setSettings(settings(next)).build());
+              .thenApply(_ ->
+                  ChangeSettingsResult.newBuilder()
+                      .setSettings(settings(cluster.get().membership().settings()))
+                      .build());
         });
   }
 
@@ -192,6 +180,7 @@ public final class ClusterOperations {
     return io.tern.proto.cluster.ClusterSettings.newBuilder()
         .setReplicas(settings.replicas())
         .setLeaderZone(settings.leaderZone())
+        .setAutomaticPartitions(settings.partitions() == PartitionChoice.AUTOMATIC)
         .build();
   }
 

@@ -3,6 +3,7 @@ package io.tern.node.cluster;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
+import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
 import io.tern.state.FeatureLevel;
@@ -41,6 +42,7 @@ final class Controller {
   private final MoveSteps steps;
   private final LeaderBalancer leaders;
   private final LoadMonitor loads;
+  private final PartitionGrowth growth;
 
   /**
    * What a controller works with.
@@ -57,7 +59,7 @@ final class Controller {
       ReplicaWork work,
       CommandSender sender,
       WallClock clock,
-      boolean manualFinalize,
+      TernConfig.Lifecycle lifecycle,
       Supplier<Set<String>> unfit,
       Supplier<CompletableFuture<Long>> probeDisk) {}
 
@@ -69,9 +71,10 @@ final class Controller {
   Controller(Ports ports, Runnable again) {
     this.cluster = ports.mirror()::cluster;
     this.loads = new LoadMonitor(ports);
+    this.growth = new PartitionGrowth(ports);
     this.watch = new NodeMonitor(ports.work(), ports.clock());
     this.firstMembers = new FirstMembers(ports.configured(), ports.sender());
-    this.levels = new FeatureLevels(ports.sender(), ports.manualFinalize());
+    this.levels = new FeatureLevels(ports.sender(), ports.lifecycle().manualFinalize());
     this.repairs = new MemberRepairs(ports.work(), ports.clock(), again);
     this.leftovers = new RemovedNodeCleanup(ports.work(), ports.clock());
     this.steps = new MoveSteps(ports.work(), ports.sender(), ports.clock(), again);
@@ -100,7 +103,10 @@ final class Controller {
             placements,
             known.membership().settings(),
             watch.health(placements),
-            loads.round(watch.loads()));
+            loads.weights(watch.loads()),
+            watch.capacities());
+    loads.record(PlacementPlanner.crowded(view, PlacementLimits.DEFAULT));
+    growth.round(known, view);
     repairs.round(placements, watch, steps::concern);
     leftovers.round(known, watch);
     steps.carryOut(

@@ -52,7 +52,7 @@ public final class ControllerTask implements LeaderTask {
                 work,
                 sender,
                 clock,
-                config.lifecycle().manualFinalize(),
+                config.lifecycle(),
                 unfit,
                 probeDisk),
             this::again);

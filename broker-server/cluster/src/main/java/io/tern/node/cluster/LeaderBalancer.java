@@ -91,7 +91,8 @@ final class LeaderBalancer {
         view.placements(),
         view.settings(),
         new ClusterHealth(awayMillis, view.health().behind()),
-        view.weights());
+        view.weights(),
+        view.capacities());
   }
 
   /** Any leader that is not where this class has put it means that something happens. */

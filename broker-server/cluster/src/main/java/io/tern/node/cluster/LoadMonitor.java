@@ -7,11 +7,13 @@ import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.BusyPartitions;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.placement.LoadHistory;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,17 +29,26 @@ final class LoadMonitor {
     this.ports = ports;
   }
 
-  /** Takes the newest loads, and returns the weights to plan with. Never waits. */
-  SortedMap<PartitionId, Long> round(SortedMap<PartitionId, Long> loads) {
+  /** Takes the newest loads, and returns the weights to plan with. */
+  SortedMap<PartitionId, Long> weights(SortedMap<PartitionId, Long> loads) {
     history.measured(loads, TimeUnit.NANOSECONDS.toMillis(ports.clock().monotonicNanos()));
-    if (recording.isDone() && FeatureLevel.PLACEMENT_BY_LOAD.in(ports.mirror().cluster().logic())) {
-      record(BusyPartitions.attributes(history.busy()));
-    }
     return history.weights();
   }
 
+  /**
+   * Records the partitions that new queues avoid: busy ones, and those on crowded disks. Never
+   * waits.
+   */
+  void record(List<PartitionId> crowded) {
+    if (recording.isDone() && FeatureLevel.PLACEMENT_BY_LOAD.in(ports.mirror().cluster().logic())) {
+      put(
+          BusyPartitions.attributes(
+              Stream.concat(history.busy().stream(), crowded.stream()).toList()));
+    }
+  }
+
   /** After a failure the next round finds the same difference. */
-  private void record(SortedMap<String, String> busy) {
+  private void put(SortedMap<String, String> busy) {
     Optional<ResourceDefinition> known = ports.mirror().resource(BusyPartitions.KEY);
     if (!busy.equals(known.map(ResourceDefinition::attributes).orElseGet(TreeMap::new))) {
 

@@ -9,6 +9,7 @@ import io.tern.state.catalogue.Placement;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.placement.ClusterHealth;
 import io.tern.state.placement.ClusterHealth.ReplicaOf;
+import io.tern.state.placement.NodeCapacity;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +37,10 @@ final class NodeMonitor {
 
   /** One node: the question on its way, and the last two answers. */
   private static final class Watched {
-    private @Nullable CompletableFuture<List<ReplicaStatus>> question;
+    private @Nullable CompletableFuture<NodeStatus> question;
     private long askedNanos;
     private boolean heard;
+    private @Nullable NodeCapacity capacity;
 
     /** Of the last answer, or of the first question before there was one. */
     private long sinceNanos;
@@ -60,14 +62,14 @@ final class NodeMonitor {
       }
       harvest(node, now);
       if (node.question == null) {
-        node.question = work.standing(peer);
+        node.question = work.status(peer);
         node.askedNanos = now;
       }
     }
   }
 
   private static void harvest(Watched node, long now) {
-    CompletableFuture<List<ReplicaStatus>> question = node.question;
+    CompletableFuture<NodeStatus> question = node.question;
     if (question == null) {
       return;
     }
@@ -76,7 +78,11 @@ final class NodeMonitor {
       node.sinceNanos = now;
       node.before = node.replicas;
       node.replicas = new TreeMap<>();
-      question.resultNow().forEach(replica -> node.replicas.put(replica.partition(), replica));
+      node.capacity = question.resultNow().capacity();
+      question
+          .resultNow()
+          .replicas()
+          .forEach(replica -> node.replicas.put(replica.partition(), replica));
     }
     if (question.isDone()) {
       node.question = null;
@@ -173,6 +179,17 @@ final class NodeMonitor {
           }
         });
     return loads;
+  }
+
+  /** What each node last reported about its room. */
+  SortedMap<PeerId, NodeCapacity> capacities() {
+    SortedMap<PeerId, NodeCapacity> capacities = new TreeMap<>();
+    nodes.forEach((peer, node) -> {
+      if (node.capacity != null) {
+        capacities.put(peer, node.capacity);
+      }
+    });
+    return capacities;
   }
 
   /** Who has a vote in the partition, as its leader says; empty while nobody leads. */

@@ -1,10 +1,8 @@
 package io.tern.node.cluster;
 
 import io.tern.node.peers.PeerClient;
-import io.tern.node.raft.ReplicaStatus;
 import io.tern.proto.peer.ReplicaOrder;
 import io.tern.state.catalogue.PeerId;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Brings orders about replicas to the node that they concern, be it this one. */
@@ -27,9 +25,9 @@ public final class PeerOrders {
   }
 
   /** Where the replicas of that node stand. */
-  public CompletableFuture<List<ReplicaStatus>> standing(PeerId peer) {
+  public CompletableFuture<NodeStatus> status(PeerId peer) {
     return peer.text().equals(self)
-        ? CompletableFuture.completedFuture(here.standing())
-        : peers.replicas(peer.text()).thenApply(ReplicaOrders::standing);
+        ? CompletableFuture.completedFuture(here.status())
+        : peers.replicas(peer.text()).thenApply(ReplicaOrders::status);
   }
 }

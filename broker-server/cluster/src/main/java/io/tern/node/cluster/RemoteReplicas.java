@@ -2,7 +2,6 @@ package io.tern.node.cluster;
 
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.raft.RaftFailure;
-import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.raft.ReplicaStatus.Role;
 import io.tern.proto.peer.DeleteReplica;
 import io.tern.proto.peer.FoundReplica;
@@ -71,8 +70,7 @@ public final class RemoteReplicas implements ReplicaWork {
     if (!partition.isCatalogue() || !catalogue.get().listens(peer)) {
       return CompletableFuture.completedFuture(null);
     }
-    return peers
-        .standing(peer)
+    return standing(peer)
         .thenCompose(replicas ->
             replicas.stream()
                     .anyMatch(replica ->
@@ -145,8 +143,8 @@ public final class RemoteReplicas implements ReplicaWork {
   }
 
   @Override
-  public CompletableFuture<List<ReplicaStatus>> standing(PeerId node) {
-    return peers.standing(node);
+  public CompletableFuture<NodeStatus> status(PeerId node) {
+    return peers.status(node);
   }
 
   /** Those who have the catalogue without a vote, so that every node knows it. */
@@ -197,8 +195,7 @@ public final class RemoteReplicas implements ReplicaWork {
     Collection<Standing> standings = new ConcurrentLinkedQueue<>();
     return all(asked.stream()
             .map(peer ->
-                peers
-                    .standing(peer)
+                standing(peer)
                     .thenAccept(replicas ->
                         replicas.stream()
                             .filter(replica -> replica.partition().equals(partition))

@@ -8,14 +8,18 @@ import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.proto.peer.GroupMember;
+import io.tern.proto.peer.PeerCapacity;
 import io.tern.proto.peer.PeerReplica;
 import io.tern.proto.peer.ReplicaChanged;
 import io.tern.proto.peer.ReplicaOrder;
 import io.tern.proto.peer.ReplicasDescribed;
 import io.tern.proto.peer.ReplicasRequest;
 import io.tern.state.PartitionId;
+import io.tern.state.placement.NodeCapacity;
 import java.io.IOException;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -28,7 +32,7 @@ import java.util.function.Supplier;
  */
 public final class ReplicaOrders {
   private final String self;
-  private final Supplier<List<ReplicaStatus>> statuses;
+  private final Supplier<NodeStatus> status;
   private final GroupChanges changes;
   private final Executor diskWork;
   private final BiFunction<PartitionId, String, CompletableFuture<Void>> transfer;
@@ -41,11 +45,11 @@ public final class ReplicaOrders {
   public ReplicaOrders(
       String self,
       RaftNode raft,
-      Supplier<List<ReplicaStatus>> statuses,
+      Supplier<NodeStatus> status,
       Executor diskWork,
       BiFunction<PartitionId, String, CompletableFuture<Void>> transfer) {
     this.self = self;
-    this.statuses = statuses;
+    this.status = status;
     this.changes = raft.changes();
     this.diskWork = diskWork;
     this.transfer = transfer;
@@ -74,8 +78,8 @@ public final class ReplicaOrders {
   }
 
   /** Where the replicas of this node stand. */
-  public List<ReplicaStatus> standing() {
-    return statuses.get();
+  NodeStatus status() {
+    return status.get();
   }
 
   private interface Work {
@@ -139,10 +143,23 @@ public final class ReplicaOrders {
     if (isForAnother(request.getPeer(), answer)) {
       return;
     }
-    answer.onNext(
+    NodeStatus node = status();
+    ReplicasDescribed.Builder described =
         ReplicasDescribed.newBuilder()
-            .addAllReplicas(standing().stream().map(ReplicaOrders::replica).toList())
-            .build());
+            .addAllReplicas(node.replicas().stream().map(ReplicaOrders::replica).toList());
+    NodeCapacity capacity = node.capacity();
+    if (capacity != null) {
+      PeerCapacity.Builder room =
+          described
+              .getCapacityBuilder()
+              .setReplicas(capacity.replicas())
+              .setDiskBytes(capacity.diskBytes())
+              .setFreeBytes(capacity.freeBytes());
+      capacity
+          .replicaBytes()
+          .forEach((partition, bytes) -> room.putReplicaBytes(partition.number(), bytes));
+    }
+    answer.onNext(described.build());
     answer.onCompleted();
   }
 
@@ -168,8 +185,18 @@ public final class ReplicaOrders {
   }
 
   /** What another node said of its replicas. */
-  static List<ReplicaStatus> standing(ReplicasDescribed described) {
-    return described.getReplicasList().stream().map(ReplicaOrders::status).toList();
+  static NodeStatus status(ReplicasDescribed described) {
+    return new NodeStatus(
+        described.getReplicasList().stream().map(ReplicaOrders::status).toList(),
+        described.hasCapacity() ? capacity(described.getCapacity()) : null);
+  }
+
+  private static NodeCapacity capacity(PeerCapacity room) {
+    SortedMap<PartitionId, Long> replicaBytes = new TreeMap<>();
+    room.getReplicaBytesMap()
+        .forEach((number, bytes) -> replicaBytes.put(new PartitionId(number), bytes));
+    return new NodeCapacity(
+        room.getReplicas(), room.getDiskBytes(), room.getFreeBytes(), replicaBytes);
   }
 
   private static ReplicaStatus status(PeerReplica replica) {

@@ -37,6 +37,11 @@ public interface ReplicaWork {
   /** The partition's leader hands over to that replica. */
   CompletableFuture<Void> transfer(PartitionId partition, PeerId leader, PeerId successor);
 
-  /** Where the replicas of a node stand; fails when the node does not answer. */
-  CompletableFuture<List<ReplicaStatus>> standing(PeerId node);
+  /** A node's replicas and its room for more; fails when the node does not answer. */
+  CompletableFuture<NodeStatus> status(PeerId node);
+
+  /** Only the replicas of {@link #status}. */
+  default CompletableFuture<List<ReplicaStatus>> standing(PeerId node) {
+    return status(node).thenApply(NodeStatus::replicas);
+  }
 }

@@ -197,7 +197,7 @@ class ControllerTest {
   }
 
   private static void randomHistory(long seed) {
-    World world = started(seed, 1 + (int) (seed % 5), "a1", "b1", "c1");
+    World world = started(seed, seed % 7 == 0 ? 0 : 1 + (int) (seed % 5), "a1", "b1", "c1");
     world.lostPercent = 10;
     world.crashPercent = 3;
     int joined = 3;

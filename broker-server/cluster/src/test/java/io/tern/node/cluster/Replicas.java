@@ -271,8 +271,8 @@ final class Replicas implements ReplicaWork {
   }
 
   @Override
-  public CompletableFuture<List<ReplicaStatus>> standing(PeerId node) {
-    CompletableFuture<List<ReplicaStatus>> answer = new CompletableFuture<>();
+  public CompletableFuture<NodeStatus> status(PeerId node) {
+    CompletableFuture<NodeStatus> answer = new CompletableFuture<>();
     if (!isUp(node) && world.random.nextBoolean()) {
       // Some nodes that are away refuse, others are just silent.
       return answer;
@@ -285,7 +285,7 @@ final class Replicas implements ReplicaWork {
           host(node)
               .held
               .forEach((partition, applied) -> standing.add(status(partition, node, applied)));
-          return standing;
+          return new NodeStatus(standing, null);
         });
     return answer;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
+import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.raft.RaftFailure;
@@ -44,6 +45,7 @@ final class World implements WallClock, CommandSender {
 
   final Set<String> unfit = new HashSet<>();
   long diskMillis;
+  private final boolean choosesPartitions;
   final Random random;
   final Replicas replicas;
   final CatalogueMirror mirror = new CatalogueMirror(_ -> number -> new UUID(0, number));
@@ -70,16 +72,21 @@ final class World implements WallClock, CommandSender {
   /** Work under way somewhere; asked once a tick until it is over. */
   private record Job(BooleanSupplier isOver) {}
 
-  /** Nodes such as a1: the first letter is the zone. */
+  /**
+   * Nodes such as a1: the first letter is the zone. With 0 partitions, their number follows the
+   * nodes.
+   */
   World(long seed, int partitions, String... names) {
+    choosesPartitions = partitions > 0;
+    int founded = choosesPartitions ? partitions : names.length;
     random = new Random(seed);
     replicas = new Replicas(this);
     for (String name : names) {
       first.add(member(name));
       replicas.start(new PeerId(name), member(name).zone());
     }
-    apply(new Command.InitializeCluster(Bytes.of(new byte[32]), partitions));
-    for (int i = 0; i <= partitions; i++) {
+    apply(new Command.InitializeCluster(Bytes.of(new byte[32]), founded));
+    for (int i = 0; i <= founded; i++) {
       replicas.found(new PartitionId(i), replicas.peers());
     }
     controller = begin();
@@ -97,7 +104,7 @@ final class World implements WallClock, CommandSender {
             replicas,
             this,
             this,
-            false,
+            new TernConfig.Lifecycle(null, false, choosesPartitions),
             () -> unfit,
             () -> CompletableFuture.completedFuture(diskMillis)),
         () -> again = true);

@@ -1,6 +1,7 @@
 package io.tern.node.config;
 
 import io.tern.state.limits.AccessLimits;
+import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.ConnectionLimits;
 import io.tern.state.limits.Limits;
 
@@ -26,6 +27,14 @@ public record HeapBudget(long heapBytes) {
   /** Of this JVM. */
   public static HeapBudget ofThisNode() {
     return new HeapBudget(Runtime.getRuntime().maxMemory());
+  }
+
+  /** The replicas of data partitions that the node takes. */
+  public int replicas() {
+    return Math.clamp(
+        heapBytes / ClusterLimits.REPLICA_HEAP_BYTES,
+        ClusterLimits.NODE_REPLICAS,
+        ClusterLimits.MOST_NODE_REPLICAS);
   }
 
   /** Buffers of the log, and entries of it kept in memory, of all partitions. */

@@ -44,8 +44,10 @@ public record TernConfig(
    *
    * @param restore fills a new cluster from a backup; null to begin empty
    * @param manualFinalize whether a higher feature level waits for the operator
+   * @param choosesPartitions whether the operator gave the number of partitions
    */
-  public record Lifecycle(NodeFolder.@Nullable Filling restore, boolean manualFinalize) {}
+  public record Lifecycle(
+      NodeFolder.@Nullable Filling restore, boolean manualFinalize, boolean choosesPartitions) {}
 
   /** With the default election timeout and storage for streams, and not in test mode. */
   public TernConfig(
@@ -75,7 +77,7 @@ public record TernConfig(
         ElectionLimits.DEFAULT_TIMEOUT_MILLIS,
         StreamStorage.DEFAULT,
         false,
-        new Lifecycle(null, false));
+        new Lifecycle(null, false, true));
   }
 
   /**

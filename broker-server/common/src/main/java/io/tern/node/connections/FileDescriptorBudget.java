@@ -1,7 +1,7 @@
 package io.tern.node.connections;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.tern.state.limits.ClusterLimits;
+import io.tern.node.config.HeapBudget;
 import io.tern.state.limits.ConnectionLimits;
 import java.lang.management.ManagementFactory;
 
@@ -34,7 +34,7 @@ public record FileDescriptorBudget(long files, int databaseFiles, int http, int 
     int strangers = (int) files - reserved;
     int admin = Math.min(strangers / 8, ConnectionLimits.ADMIN_CONNECTIONS);
     int grpc = (strangers - admin) / 4;
-    int ofPartition = reserved / 2 / (ClusterLimits.NODE_REPLICAS + 1);
+    int ofPartition = reserved / 2 / (HeapBudget.ofThisNode().replicas() + 1);
     return new FileDescriptorBudget(
         files,
         Math.clamp(

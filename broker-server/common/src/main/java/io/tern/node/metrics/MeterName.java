@@ -115,6 +115,8 @@ public enum MeterName implements MetricName {
   RAFT_LOG_BYTES("tern_raft_log_bytes", "Bytes of the log on disk"),
   RAFT_LOG_ENTRIES("tern_raft_log_entries", "Entries since the newest checkpoint"),
   RAFT_APPLY_LAG("tern_raft_apply_lag_entries", "Entries committed and not yet applied"),
+  PARTITION_BUSY(
+      "tern_partition_busy_ratio", "Share of a core that a loaded leader's apply thread uses"),
   RAFT_APPLY_PAUSE(
       "tern_raft_apply_longest_pause_seconds",
       "Longest recent time spent on one entry or checkpoint"),

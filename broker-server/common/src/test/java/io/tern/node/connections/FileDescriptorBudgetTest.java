@@ -2,7 +2,7 @@ package io.tern.node.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tern.state.limits.ClusterLimits;
+import io.tern.node.config.HeapBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,7 +15,7 @@ class FileDescriptorBudgetTest {
   void strangersLeaveRoomForTheDatabaseAndOthers(long limit) {
     FileDescriptorBudget shares = FileDescriptorBudget.of(limit);
     long strangers = (long) shares.http() + shares.grpc() + shares.admin();
-    long database = shares.databaseFiles() * (ClusterLimits.NODE_REPLICAS + 1L);
+    long database = shares.databaseFiles() * (HeapBudget.ofThisNode().replicas() + 1L);
     assertThat(limit - strangers - database)
         .as("for logs, peers and deliveries")
         .isGreaterThanOrEqualTo(Math.min(limit / 5, 10_000));

@@ -78,7 +78,7 @@ public final class RaftNode implements Replication, AutoCloseable {
       List<Peer> peers,
       Collection<PartitionId> founding,
       RaftPorts ports) {
-    settings.check(founding.size());
+    RaftSettings.check();
     Peer self =
         peers.stream()
             .filter(peer -> peer.id().equals(selfId))

@@ -38,9 +38,6 @@ public record RaftSettings(
   /** Closed segments whose entries stay in memory; the open one always does. */
   public static final int CACHED_SEGMENTS = 1;
 
-  /** Of all partitions, however small the heap is: so many replicas a node may have. */
-  private static final long MOST_LOG_BYTES = 256 * MEBIBYTE;
-
   /** Small, because Ratis keeps whole segments in the heap, where each collection copies them. */
   private static final long SEGMENT_BYTES = 4 * MEBIBYTE;
 
@@ -139,15 +136,11 @@ public record RaftSettings(
         timeoutMillis);
   }
 
-  /** Refuses limits that contradict each other or Ratis. */
-  void check(int partitions) {
+  /** Refuses limits that contradict Ratis. */
+  static void check() {
     check(
         Limits.ENTRY_BYTES + ENTRY_OVERHEAD_BYTES <= APPEND_BYTES,
         "Limits.ENTRY_BYTES, which Ratis must be able to append");
-    long least = (2L * APPEND_BYTES + (CACHED_SEGMENTS + 1) * SEGMENT_BYTES) * partitions;
-    check(
-        least <= MOST_LOG_BYTES,
-        "memory for the log: " + partitions + " partitions need " + least + " bytes");
   }
 
   /** Only whole files are purged, so checkpoints less than 1 MiB apart get files of that size. */

@@ -34,7 +34,8 @@ final class MembershipRules {
       case SetNodeState c -> set(state, c);
       case AddPartitions c -> add(state, c);
       case RecordPlacement c -> record(state, c.placement());
-      case ChangeSettings c -> change(state, c.settings());
+      case ChangeSettings c ->
+          change(state, c.settings().with(state.membership().settings().partitions()));
     };
   }
 
@@ -135,8 +136,14 @@ final class MembershipRules {
   }
 
   private static Decision add(CatalogueView state, AddPartitions command) {
-    if (state.dataPartitions() == 0 || !FeatureLevel.MOVING_REPLICAS.in(state.logic())) {
+    FeatureLevel needed =
+        command.automatic() ? FeatureLevel.AUTOMATIC_PARTITIONS : FeatureLevel.MOVING_REPLICAS;
+    if (state.dataPartitions() == 0 || !needed.in(state.logic())) {
       return closed();
+    }
+    ClusterSettings settings = state.membership().settings();
+    if (command.automatic() && settings.partitions() == PartitionChoice.FIXED) {
+      return Decision.reply(new Reply.Outdated());
     }
     int partitions = state.dataPartitions() + state.membership().addedPartitions();
     if (command.total() < partitions || command.total() > ClusterLimits.PARTITIONS) {
@@ -146,9 +153,16 @@ final class MembershipRules {
               + " to "
               + ClusterLimits.PARTITIONS);
     }
-    return command.total() == partitions
-        ? Decision.reply(new Reply.Done())
-        : Decision.done(List.of(new PartitionsAdded(command.total())));
+    List<Change> changes = new ArrayList<>();
+    if (command.total() > partitions) {
+      changes.add(new PartitionsAdded(command.total()));
+    }
+    PartitionChoice choice =
+        command.automatic() ? PartitionChoice.AUTOMATIC : PartitionChoice.FIXED;
+    if (FeatureLevel.AUTOMATIC_PARTITIONS.in(state.logic()) && choice != settings.partitions()) {
+      changes.add(new SettingsChanged(settings.with(choice)));
+    }
+    return Decision.done(changes);
   }
 
   private static Decision record(CatalogueView state, Placement next) {

@@ -12,8 +12,14 @@ public final class ClusterLimits {
   /** Parts of a queue that nobody leads for which one poll waits, several seconds each. */
   public static final int HEADLESS_PARTS = 2;
 
-  /** Replicas of data partitions on a node; its memory for logs has room for one more. */
+  /** Replicas of data partitions that every node takes, however small its heap is. */
   public static final int NODE_REPLICAS = 17;
+
+  /** A node with a large heap takes one replica for so many bytes of it. */
+  public static final long REPLICA_HEAP_BYTES = 64 * 1_048_576L;
+
+  /** Replicas of data partitions on a node with any heap; each has threads and open files. */
+  public static final int MOST_NODE_REPLICAS = 128;
 
   /** Nodes that the catalogue knows, those that are gone too. */
   public static final int NODES = 1_024;

@@ -26,5 +26,20 @@ public final class LoadLimits {
   /** A lower load counts later, so that a recurring peak moves nothing back and forth. */
   public static final long FALL_MILLIS = 600_000;
 
+  /** A disk is crowded above this share: replicas leave it, and new queues avoid it. */
+  public static final double CROWDED_DISK = 0.7;
+
+  /** A replica leaves a crowded disk only if the fuller of the two disks gains this share. */
+  public static final double DISK_RELIEF = 0.03;
+
+  /** Disks that differ by this share count as equally full. It is below {@link #DISK_RELIEF}. */
+  public static final double DISK_TOLERANCE = 0.01;
+
+  /** A partition is saturated while its apply thread uses more than this share of a core. */
+  public static final double SATURATED = 0.7;
+
+  /** A queue or topic with a lower share of its partition's load is not named as the cause. */
+  public static final int NAMED_SOURCE_PERCENT = 10;
+
   private LoadLimits() {}
 }

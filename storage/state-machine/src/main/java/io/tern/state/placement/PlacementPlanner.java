@@ -9,14 +9,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Says what to do next so that each partition has its replicas, one in each zone as far as there
- * are zones, and nodes have about the same load, and then equally many. Called by the controller,
- * again after each step: it remembers nothing, so that whoever leads the catalogue goes on where
- * another one stopped.
+ * are zones, no disk is crowded, and nodes have about the same load, and then equally many. Called
+ * by the controller, again after each step: it remembers nothing, so that whoever leads the
+ * catalogue goes on where another one stopped.
  *
  * <p>Promises: the same view gives the same plan; a replica is added before another one is removed,
  * unless that one is dead; no step leaves a partition with fewer healthy replicas than a majority,
@@ -43,6 +44,38 @@ public final class PlacementPlanner {
       balance(draft, idle);
     }
     return draft.steps();
+  }
+
+  /** The partitions that new queues should avoid, because their disks are crowded. */
+  public static List<PartitionId> crowded(ClusterView view, PlacementLimits limits) {
+    return new PlanDraft(view, limits).disks().crowded(view.placements());
+  }
+
+  /**
+   * The partitions that would keep a replica on a node that is not active, because the nodes that
+   * should take it have no room. A partition that no other node could take anyway is not among
+   * them.
+   */
+  public static List<PartitionId> withoutRoom(ClusterView view, PlacementLimits limits) {
+    PlanDraft draft = new PlanDraft(view, limits);
+    List<PartitionId> stuck = new ArrayList<>();
+    for (Placement placement : view.placements()) {
+      List<PeerId> staying = new ArrayList<>(placement.target());
+      staying.removeIf(draft::isGoing);
+      Placement blank = Placement.unrecorded(placement.partition());
+      while (staying.size()
+              < Math.min(placement.target().size(), draft.desired(placement.partition()))
+          && draft.others(blank, staying).findAny().isPresent()) {
+        PeerId candidate = draft.candidate(blank, staying);
+        if (candidate == null) {
+          stuck.add(placement.partition());
+          break;
+        }
+        staying.add(candidate);
+        draft.aim(blank.configured(staying));
+      }
+    }
+    return stuck;
   }
 
   /** What is nearest to losing its majority comes first. */
@@ -82,11 +115,18 @@ public final class PlacementPlanner {
     while (draft.hasRoom()) {
       EvenLoads.Link link =
           draft
-              .weights()
-              .best(
-                  movable.values().stream()
-                      .filter(each -> !draft.weights().isQuiet(each.partition()))
-                      .flatMap(each -> moves(draft, each)))
+              .disks()
+              .relief(
+                  moves(
+                      draft,
+                      movable,
+                      each -> each.replicas().stream().anyMatch(draft.disks()::isCrowded)))
+              .or(() ->
+                  draft
+                      .weights()
+                      .best(
+                          moves(
+                              draft, movable, each -> !draft.weights().isQuiet(each.partition()))))
               .orElse(null);
       if (link == null) {
         link = new EvenLoads(draft.loads(), (from, to) -> movable(draft, movable, from, to)).next();
@@ -111,6 +151,11 @@ public final class PlacementPlanner {
     return null;
   }
 
+  private static Stream<EvenLoads.Link> moves(
+      PlanDraft draft, SortedMap<PartitionId, Placement> movable, Predicate<Placement> which) {
+    return movable.values().stream().filter(which).flatMap(each -> moves(draft, each));
+  }
+
   private static Stream<EvenLoads.Link> moves(PlanDraft draft, Placement placement) {
     return placement.replicas().stream()
         .flatMap(from ->
@@ -119,12 +164,13 @@ public final class PlacementPlanner {
                 .map(to -> new EvenLoads.Link(placement.partition(), from, to)));
   }
 
-  /** The zones of the replicas must get no worse. */
+  /** Neither the zones of the replicas nor the fullest disk may get worse. */
   private static boolean mayMove(PlanDraft draft, Placement placement, PeerId from, PeerId to) {
     List<PeerId> replicas = placement.replicas();
     return placement.holds(from)
         && !placement.holds(to)
-        && draft.hasSpace(to)
+        && draft.hasSpace(placement.partition(), to)
+        && draft.disks().allows(new EvenLoads.Link(placement.partition(), from, to))
         && (draft.zone(from).equals(draft.zone(to))
             || draft.inZoneOf(to, replicas) < draft.inZoneOf(from, replicas));
   }

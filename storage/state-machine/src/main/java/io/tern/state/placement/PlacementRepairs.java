@@ -58,11 +58,10 @@ final class PlacementRepairs {
     if (staying.size() >= desired || placement.replicas().size() > desired) {
       return removed(placement, worst);
     }
-    PeerId candidate = draft.candidate(placement, staying);
     // Beside a dead one the newcomer's vote would be needed at once, and it has none yet.
-    return candidate != null && draft.isDead(worst)
+    return draft.isDead(worst) && draft.candidateInAnyZone(placement, staying) != null
         ? removed(placement, worst)
-        : added(placement, candidate, worst);
+        : added(placement, draft.candidate(placement, staying), worst);
   }
 
   /** One that is not healthy before one that is. */
@@ -79,7 +78,8 @@ final class PlacementRepairs {
     int desired = draft.desired(partition);
     int size = placement.replicas().size();
     if (size < desired) {
-      return added(placement, draft.candidate(placement, placement.replicas()), null);
+      // A second replica in one zone is better than a missing one; respread moves it later.
+      return added(placement, draft.candidateInAnyZone(placement, placement.replicas()), null);
     }
     if (!draft.areHealthy(partition, placement.replicas())) {
       // What is away for a while only may be missed most, once it is back.

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ final class PlanDraft {
   private final ClusterView view;
   private final PlacementLimits limits;
   private final NodeWeights weights;
+  private final DiskUse disks;
   private final TreeMap<PeerId, NodeDefinition> nodes = new TreeMap<>();
   private final TreeMap<PartitionId, TreeSet<PeerId>> targets = new TreeMap<>();
 
@@ -37,6 +39,7 @@ final class PlanDraft {
     this.view = view;
     this.limits = limits;
     this.weights = new NodeWeights(view);
+    this.disks = new DiskUse(view.capacities());
     for (NodeDefinition node : view.nodes()) {
       nodes.put(node.peer(), node);
       if (isUsable(node.peer())) {
@@ -73,7 +76,8 @@ final class PlanDraft {
     return moves < limits.moves();
   }
 
-  private void aim(Placement placement) {
+  /** Counts the partition on the nodes that are to hold it. */
+  void aim(Placement placement) {
     TreeSet<PeerId> target = placement.target();
     TreeSet<PeerId> before = targets.put(placement.partition(), target);
     if (!placement.partition().isCatalogue()) {
@@ -86,6 +90,7 @@ final class PlanDraft {
     for (PeerId peer : peers) {
       loads.computeIfPresent(peer, (_, load) -> load + by);
       weights.count(partition, peer, by);
+      disks.count(partition, peer, by);
     }
   }
 
@@ -98,13 +103,18 @@ final class PlanDraft {
     return weights;
   }
 
+  DiskUse disks() {
+    return disks;
+  }
+
   int load(PeerId peer) {
     return loads.getOrDefault(peer, 0);
   }
 
-  /** Whether the node can take one more. */
-  boolean hasSpace(PeerId peer) {
-    return load(peer) < limits.nodeReplicas();
+  /** Whether the node's heap and disk can take a replica of the partition. */
+  boolean hasSpace(PartitionId partition, PeerId peer) {
+    return partition.isCatalogue()
+        || (load(peer) < limits.replicasOf(view, peer) && disks.fits(partition, peer));
   }
 
   /** Whether it may get new replicas. */
@@ -189,19 +199,34 @@ final class PlanDraft {
   }
 
   /**
-   * The best node for a new replica beside those that stay: in the zone with the fewest of them,
-   * then with the lowest load. Null when there is none, or when that one is full: another zone
-   * would be a worse one.
+   * The best node for a new replica beside those that stay, in a zone with the fewest of them. Null
+   * when there is no node, or when those of these zones are full.
    */
   @Nullable PeerId candidate(Placement placement, Collection<PeerId> staying) {
-    return loads.keySet().stream()
-        .filter(peer -> !placement.holds(peer) && !staying.contains(peer))
+    PeerId best = candidateInAnyZone(placement, staying);
+    return best != null
+            && others(placement, staying)
+                .allMatch(peer -> inZoneOf(peer, staying) >= inZoneOf(best, staying))
+        ? best
+        : null;
+  }
+
+  /** The best node with space: by zone, then by whether its disk is crowded, then by its count. */
+  @Nullable PeerId candidateInAnyZone(Placement placement, Collection<PeerId> staying) {
+    return others(placement, staying)
+        .filter(peer -> hasSpace(placement.partition(), peer))
         .min(
             Comparator.comparingInt((PeerId peer) -> inZoneOf(peer, staying))
+                .thenComparing(peer -> disks.isCrowdedWith(placement.partition(), peer))
                 .thenComparingInt(this::load)
                 .thenComparing(Comparator.naturalOrder()))
-        .filter(peer -> placement.partition().isCatalogue() || hasSpace(peer))
         .orElse(null);
+  }
+
+  /** The usable nodes that have no replica of the partition. */
+  Stream<PeerId> others(Placement placement, Collection<PeerId> staying) {
+    return loads.keySet().stream()
+        .filter(peer -> !placement.holds(peer) && !staying.contains(peer));
   }
 
   /** The replica that is missed least: in the fullest zone, then on the fullest node. */

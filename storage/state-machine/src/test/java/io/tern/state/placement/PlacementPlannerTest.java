@@ -93,16 +93,6 @@ class PlacementPlannerTest {
   }
 
   @Test
-  void roomForPartitionsIsThatOfTheirReplicas() {
-    assertThat(PlacementLimits.partitions(List.of(1), 3)).isEqualTo(17);
-    assertThat(PlacementLimits.partitions(List.of(3), 3)).isEqualTo(17);
-    assertThat(PlacementLimits.partitions(List.of(1, 1, 1), 3)).isEqualTo(17);
-    assertThat(PlacementLimits.partitions(List.of(2, 1, 1), 3)).isEqualTo(17);
-    assertThat(PlacementLimits.partitions(List.of(2, 2, 2), 3)).isEqualTo(34);
-    assertThat(PlacementLimits.partitions(List.of(300, 300, 300), 3)).isEqualTo(1_024);
-  }
-
-  @Test
   void aDeadNodeIsReplacedAfterAWhile() {
     PlannedCluster cluster = PlannedCluster.of(6, "a1", "b1", "c1");
     cluster.join("c2");

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Random;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -31,6 +32,14 @@ final class PlannedCluster {
 
   final TreeMap<PartitionId, Long> weights = new TreeMap<>();
 
+  /**
+   * The size of each partition, and of each node's disk. Only nodes with a disk report a capacity.
+   */
+  final TreeMap<PartitionId, Long> sizes = new TreeMap<>();
+
+  final TreeMap<PeerId, Long> disks = new TreeMap<>();
+  final TreeMap<PeerId, Integer> takes = new TreeMap<>();
+
   /** Whom Raft believes to be members. */
   final TreeMap<PartitionId, TreeSet<PeerId>> members = new TreeMap<>();
 
@@ -40,6 +49,7 @@ final class PlannedCluster {
   private long nowMillis;
   private int wiped;
   private int begun;
+  private boolean checksZones = true;
 
   static PeerId peer(String name) {
     return new PeerId(name);
@@ -172,7 +182,25 @@ final class PlannedCluster {
         List.copyOf(records.values()),
         settings,
         new ClusterHealth(away, new TreeSet<>()),
-        weights);
+        weights,
+        capacities());
+  }
+
+  private SortedMap<PeerId, NodeCapacity> capacities() {
+    SortedMap<PeerId, NodeCapacity> capacities = new TreeMap<>();
+    disks.forEach((peer, diskBytes) -> {
+      SortedMap<PartitionId, Long> held = new TreeMap<>(sizes);
+      held.keySet().removeIf(partition -> !group(partition).contains(peer));
+      long usedBytes = held.values().stream().mapToLong(Long::longValue).sum();
+      capacities.put(
+          peer,
+          new NodeCapacity(
+              takes.getOrDefault(peer, limits.nodeReplicas()),
+              diskBytes,
+              diskBytes - usedBytes,
+              held));
+    });
+    return capacities;
   }
 
   /** Does one step of each partition that needs one; whether there was any. */
@@ -208,6 +236,13 @@ final class PlannedCluster {
     settle(new Random(0), 0);
   }
 
+  /** For clusters whose zones may be full. */
+  void settleInAnyZone() {
+    checksZones = false;
+    settle();
+    checksZones = true;
+  }
+
   private void check(PlacementStep step) {
     Placement before = step.before();
     assertThat(before).isEqualTo(records.get(before.partition()));
@@ -215,7 +250,9 @@ final class PlannedCluster {
     ReplicaMove begins = step.after().move();
     if (before.move() == null && begins != null && begins.adding() != null) {
       begun++;
-      checkZone(before, begins);
+      if (checksZones) {
+        checkZone(before, begins);
+      }
       checkVotes(before.replicas());
     }
   }

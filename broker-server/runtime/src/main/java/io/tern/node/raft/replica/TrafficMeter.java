@@ -9,12 +9,16 @@ import io.tern.state.Bytes;
 import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.Entry;
+import io.tern.state.TopicChange;
 import io.tern.state.TopicCommand;
 import io.tern.state.limits.LoadLimits;
+import java.lang.management.ManagementFactory;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * Measures what one {@link Replica} applies. It goes by the times in the log, so a replica that
@@ -30,6 +34,7 @@ public final class TrafficMeter {
   private record Window(PartitionTraffic traffic, long endedNanos) {}
 
   private final WallClock clock;
+  private final LongSupplier threadCpuNanos;
   private volatile Window last = new Window(PartitionTraffic.getDefaultInstance(), 0);
   private final AtomicLong appliedBytes = new AtomicLong();
 
@@ -37,11 +42,26 @@ public final class TrafficMeter {
   private final Map<Source, Long> sources = new HashMap<>();
   private int sampler;
   private long beganMillis = -1;
+  private long beganNanos;
+  private long beganCpuNanos;
   private long commands;
+
+  /** Commands, or the notifications that they stored if those are more. */
+  private long steps;
+
   private long bytes;
   private long sampledWork;
 
   TrafficMeter(WallClock clock) {
+    this(clock, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
+  }
+
+  /**
+   * @param threadCpuNanos the CPU time of the calling thread. Unlike elapsed time, it does not grow
+   *     on a machine that is short of CPU.
+   */
+  TrafficMeter(WallClock clock, LongSupplier threadCpuNanos) {
+    this.threadCpuNanos = threadCpuNanos;
     this.clock = clock;
   }
 
@@ -63,19 +83,48 @@ public final class TrafficMeter {
   void applied(Entry entry, int entryBytes, AppliedEntry applied) {
     long nowMillis = entry.time().queueMillis();
     if (beganMillis < 0) {
-      beganMillis = nowMillis;
+      beginWindow(nowMillis);
     } else if (nowMillis - beganMillis >= LoadLimits.WINDOW_MILLIS) {
       endWindow(nowMillis);
     }
     int count = entry.commands().size();
+    int entrySteps = Math.max(count, notifications(applied));
     commands += count;
+    steps += entrySteps;
     bytes += entryBytes;
     appliedBytes.addAndGet(entryBytes);
     if (count > 0) {
       sampler += GOLDEN_RATIO;
       int place = (int) ((Integer.toUnsignedLong(sampler) * count) >>> Integer.SIZE);
       sample(entry.commands().get(place), count, applied);
+      if (entrySteps > count) {
+        sample(fanOutFrom(entry.commands(), place), entrySteps - count, applied);
+      }
     }
+  }
+
+  /** The next command from that place on that can store many notifications. */
+  private static Command fanOutFrom(List<Command> commands, int place) {
+    for (int i = 0; i < commands.size(); i++) {
+      Command command = commands.get((place + i) % commands.size());
+      if (command instanceof TopicCommand.Publish || command instanceof Command.AcceptDeliveries) {
+        return command;
+      }
+    }
+    return commands.get(place);
+  }
+
+  /** One publish, or one call from another partition, can store thousands of notifications. */
+  private static int notifications(AppliedEntry applied) {
+    int stored = 0;
+    for (Change change : applied.changes()) {
+      if (change instanceof TopicChange.NotificationStored
+          || change instanceof Change.MessageArrived
+          || change instanceof Change.MessageStored) {
+        stored++;
+      }
+    }
+    return stored;
   }
 
   private void sample(Command command, long standsFor, AppliedEntry applied) {
@@ -116,7 +165,8 @@ public final class TrafficMeter {
         PartitionTraffic.newBuilder()
             .setCommandsPerSecond(commands * 1_000 / millis)
             .setBytesPerSecond(bytes * 1_000 / millis)
-            .setLoad((commands + bytes / LoadLimits.BYTES_PER_COMMAND) * 1_000 / millis);
+            .setLoad((steps + bytes / LoadLimits.BYTES_PER_COMMAND) * 1_000 / millis)
+            .setBusyPercent(busyPercent());
     sources.entrySet().stream()
         .filter(each -> 100 * each.getValue() >= sampledWork)
         .sorted(Map.Entry.<Source, Long>comparingByValue().reversed())
@@ -128,8 +178,21 @@ public final class TrafficMeter {
                 .setId(Long.toString(each.getKey().id()))
                 .setPercent((int) (100 * each.getValue() / sampledWork)));
     last = new Window(traffic.build(), clock.monotonicNanos());
+    beginWindow(nowMillis);
+  }
+
+  /** A replica that was reopened has another apply thread, whose CPU time begins at zero. */
+  private int busyPercent() {
+    long elapsedNanos = Math.max(1, clock.monotonicNanos() - beganNanos);
+    return Math.clamp(100 * (threadCpuNanos.getAsLong() - beganCpuNanos) / elapsedNanos, 0, 100);
+  }
+
+  private void beginWindow(long nowMillis) {
     sources.clear();
     beganMillis = nowMillis;
+    beganNanos = clock.monotonicNanos();
+    beganCpuNanos = threadCpuNanos.getAsLong();
+    steps = 0;
     commands = 0;
     bytes = 0;
     sampledWork = 0;

@@ -1,0 +1,57 @@
+package io.tern.node.cluster;
+
+import io.tern.disk.MessageReader;
+import io.tern.disk.StoreClosed;
+import io.tern.node.config.HeapBudget;
+import io.tern.node.raft.RaftFailure;
+import io.tern.node.raft.RaftNode;
+import io.tern.state.PartitionId;
+import io.tern.state.placement.NodeCapacity;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Measures this node's room for replicas on a timer, so that an answer never waits for the disk.
+ */
+public final class CapacityGauge {
+  private final RaftNode raft;
+  private final File disk;
+  private volatile NodeCapacity last;
+
+  public CapacityGauge(RaftNode raft, Path data) {
+    this.raft = raft;
+    this.disk = data.toFile();
+    this.last = capacity(new TreeMap<>());
+  }
+
+  public NodeCapacity last() {
+    return last;
+  }
+
+  /** Reads the sizes of the disk and of the open replicas of data partitions. */
+  public void measure() {
+    SortedMap<PartitionId, Long> replicaBytes = new TreeMap<>();
+    for (PartitionId partition : raft.partitions()) {
+      try {
+        if (!partition.isCatalogue()) {
+          MessageReader reader = raft.reader(partition);
+          replicaBytes.put(partition, reader.reading().filesBytes() + reader.segments().bytes());
+        }
+      } catch (StoreClosed | RaftFailure | IllegalArgumentException notOpen) {
+        // The other replicas of the partition report its size.
+        continue;
+      }
+    }
+    last = capacity(replicaBytes);
+  }
+
+  private NodeCapacity capacity(SortedMap<PartitionId, Long> replicaBytes) {
+    return new NodeCapacity(
+        HeapBudget.ofThisNode().replicas(),
+        disk.getTotalSpace(),
+        disk.getUsableSpace(),
+        replicaBytes);
+  }
+}

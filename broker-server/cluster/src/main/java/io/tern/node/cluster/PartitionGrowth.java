@@ -1,0 +1,54 @@
+package io.tern.node.cluster;
+
+import io.tern.node.catalogue.KnownCluster;
+import io.tern.state.FeatureLevel;
+import io.tern.state.MembershipCommand.AddPartitions;
+import io.tern.state.PartitionId;
+import io.tern.state.placement.ClusterView;
+import io.tern.state.placement.PlacementLimits;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds partitions as nodes are added, unless an operator has chosen their number. It is a part of
+ * the {@link Controller}'s round.
+ */
+final class PartitionGrowth {
+  private static final Logger LOG = LoggerFactory.getLogger(PartitionGrowth.class);
+
+  private final Controller.Ports ports;
+  private CompletableFuture<?> asking = CompletableFuture.completedFuture(null);
+
+  PartitionGrowth(Controller.Ports ports) {
+    this.ports = ports;
+  }
+
+  /** Never waits. After a failure, the next round finds the same difference. */
+  void round(KnownCluster known, ClusterView view) {
+    if (!asking.isDone() || !FeatureLevel.AUTOMATIC_PARTITIONS.in(known.logic())) {
+      return;
+    }
+    int partitions = known.dataPartitions();
+    switch (view.settings().partitions()) {
+      case UNDECIDED -> {
+        // Below the feature level, only an operator could add partitions.
+        boolean isChosen =
+            ports.lifecycle().choosesPartitions() || known.membership().addedPartitions() > 0;
+        ask(new AddPartitions(partitions, !isChosen));
+      }
+      case AUTOMATIC -> {
+        int wanted = PlacementLimits.DEFAULT.automaticPartitions(view);
+        if (wanted > partitions) {
+          LOG.info("adding partitions for new nodes total={}", wanted);
+          ask(new AddPartitions(wanted, true));
+        }
+      }
+      case FIXED -> {}
+    }
+  }
+
+  private void ask(AddPartitions command) {
+    asking = ports.sender().send(PartitionId.CATALOGUE, command);
+  }
+}

@@ -1,0 +1,158 @@
+package io.tern.state.placement;
+
+import static io.tern.state.placement.PlannedCluster.peer;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tern.property.Input;
+import io.tern.property.Property;
+import io.tern.state.PartitionId;
+import io.tern.state.catalogue.NodeState;
+import io.tern.state.catalogue.Placement;
+import io.tern.state.limits.LoadLimits;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The heaps and disks of nodes decide where replicas go, and how many partitions there can be. */
+class CapacityTest {
+  private static final PlacementLimits LIMITS = PlacementLimits.DEFAULT;
+
+  @ParameterizedTest
+  @CsvSource({
+    "a1, 1, 17",
+    "a1 a2 a3, 3, 17",
+    "a1 b1 c1, 3, 17",
+    "a1 a2 b1 b2 c1, 3, 17",
+    "a1 a2 b1 b2 c1 c2, 6, 34",
+    "a1 a2 a3 a4 a5 a6, 6, 34",
+    "a1 a2 a3 b1 b2 b3 c1 c2 c3, 9, 51",
+    "a1 a2 a3 b1 b2 b3 c1 c2 c3 d1, 10, 56"
+  })
+  void partitionsFollowTheSmallestZones(String nodes, int automatic, int most) {
+    ClusterView view = PlannedCluster.of(1, nodes.split(" ")).view();
+
+    assertThat(LIMITS.automaticPartitions(view)).isEqualTo(automatic);
+    assertThat(LIMITS.mostPartitions(view)).isEqualTo(most);
+  }
+
+  @Test
+  void manyNodesGetNoMorePartitionsThanThreeCanHold() {
+    PlannedCluster cluster = PlannedCluster.of(1, "a0", "b0", "c0");
+    IntStream.range(3, 99).forEach(i -> cluster.join("abc".charAt(i % 3) + Integer.toString(i)));
+    assertThat(LIMITS.automaticPartitions(cluster.view())).isEqualTo(17);
+
+    cluster.nodes.keySet().forEach(node -> give(cluster, node.text(), 1_000, 64));
+    assertThat(LIMITS.automaticPartitions(cluster.view())).isEqualTo(64);
+    assertThat(LIMITS.mostPartitions(cluster.view())).isEqualTo(1_024);
+  }
+
+  @Test
+  void aNodeCanLeaveOnlyIfItsZoneHasTheMemoryAndTheDisk() {
+    PlannedCluster cluster = sixNodes(18);
+    cluster.sizes.put(new PartitionId(1), 10L);
+    cluster.set("c2", NodeState.REMOVED);
+    assertThat(PlacementPlanner.withoutRoom(cluster.view(), LIMITS)).hasSize(1);
+
+    give(cluster, "c1", 1_000, 32);
+    assertThat(PlacementPlanner.withoutRoom(cluster.view(), LIMITS)).isEmpty();
+
+    cluster.records.keySet().stream().skip(1).forEach(each -> cluster.sizes.put(each, 100L));
+    assertThat(PlacementPlanner.withoutRoom(cluster.view(), LIMITS)).hasSize(8);
+  }
+
+  @Test
+  void threeNodesMayBecomeTwo() {
+    PlannedCluster cluster = PlannedCluster.of(17, "a1", "b1", "c1");
+    cluster.set("c1", NodeState.REMOVED);
+
+    assertThat(PlacementPlanner.withoutRoom(cluster.view(), LIMITS)).isEmpty();
+  }
+
+  @Test
+  void aLostReplicaIsRebuiltInAnotherZoneUntilItsOwnHasRoom() {
+    PlannedCluster cluster = sixNodes(18);
+    cluster.kill("c2");
+    cluster.pass(PlannedCluster.GRACE_MILLIS);
+    cluster.settleInAnyZone();
+    assertThat(cluster.records.values())
+        .allSatisfy(
+            each -> assertThat(each.replicas()).hasSizeGreaterThan(2).doesNotContain(peer("c2")));
+    assertThat(cluster.load(peer("c1"))).isEqualTo(17);
+
+    cluster.join("c3");
+    cluster.settle();
+    cluster.checkRest();
+  }
+
+  @Test
+  void largePartitionsLeaveACrowdedDiskAndNewQueuesAvoidIt() {
+    PlannedCluster cluster = sixNodes(6);
+    cluster.nodes.keySet().forEach(node -> give(cluster, node.text(), 1_000, 17));
+    List<PartitionId> together =
+        cluster.records.values().stream()
+            .skip(1)
+            .filter(each -> each.holds(peer("a1")))
+            .map(Placement::partition)
+            .toList();
+    together.forEach(each -> cluster.sizes.put(each, 300L));
+    assertThat(PlacementPlanner.crowded(cluster.view(), LIMITS)).containsAll(together);
+
+    cluster.settle();
+
+    assertThat(fullest(cluster)).isEqualTo(0.6);
+    assertThat(PlacementPlanner.crowded(cluster.view(), LIMITS)).isEmpty();
+    cluster.checkRest();
+  }
+
+  /** Disks, loads and counts pull in different directions; the moves must end all the same. */
+  @Property(tries = 300)
+  void balancingEndsAndCrowdsNoDisk(Input in) {
+    Random random = new Random(in.seed());
+    PlannedCluster cluster = PlannedCluster.of(2 + random.nextInt(11), "a1", "b1", "c1");
+    for (PartitionId partition : cluster.records.tailMap(new PartitionId(1)).keySet()) {
+      cluster.sizes.put(partition, random.nextLong(random.nextBoolean() ? 30 : 300));
+      cluster.weights.put(partition, random.nextBoolean() ? 0 : 100 + random.nextLong(900));
+    }
+    long totalBytes = 1 + cluster.sizes.values().stream().mapToLong(Long::longValue).sum();
+    List.of("a1", "b1", "c1")
+        .forEach(node -> give(cluster, node, totalBytes + random.nextLong(totalBytes), 17));
+    for (int i = 2; i < 3 + random.nextInt(6); i++) {
+      String node = "abc".charAt(random.nextInt(3)) + Integer.toString(i);
+      cluster.join(node);
+      give(cluster, node, 1 + random.nextLong(2 * totalBytes), 1 + random.nextInt(17));
+    }
+    double before = fullest(cluster);
+
+    cluster.settleInAnyZone();
+
+    assertThat(fullest(cluster))
+        .isLessThanOrEqualTo(Math.max(LoadLimits.CROWDED_DISK, before + LoadLimits.DISK_RELIEF));
+    cluster.takes.forEach((node, most) -> assertThat(cluster.load(node)).isLessThanOrEqualTo(most));
+  }
+
+  private static double fullest(PlannedCluster cluster) {
+    return cluster.view().capacities().values().stream()
+        .mapToDouble(each -> (each.diskBytes() - each.freeBytes()) / (double) each.diskBytes())
+        .max()
+        .orElseThrow();
+  }
+
+  private static void give(PlannedCluster cluster, String node, long diskBytes, int replicas) {
+    cluster.disks.put(peer(node), diskBytes);
+    cluster.takes.put(peer(node), replicas);
+  }
+
+  private static PlannedCluster sixNodes(int partitions) {
+    PlannedCluster cluster = PlannedCluster.of(1, "a1", "b1", "c1");
+    cluster.nodesTake(17);
+    List.of("a2", "b2", "c2").forEach(cluster::join);
+    IntStream.range(1, partitions).forEach(_ -> cluster.addPartition());
+    cluster.settle();
+    give(cluster, "a1", 1_000_000, 17);
+    give(cluster, "a2", 1_000_000, 17);
+    return cluster;
+  }
+}
