@@ -51,7 +51,7 @@ public record NodeAddress(
   }
 
   /** This node's part of the {@code --cluster} flag. */
-  String member() {
+  public String member() {
     return "%s/%s=%s:%d:%d:%d".formatted(nodeId, zone, host, peerPort, raftPort, grpcPort);
   }
 }

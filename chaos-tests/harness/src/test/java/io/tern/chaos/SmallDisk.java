@@ -70,7 +70,7 @@ public final class SmallDisk implements AutoCloseable {
   }
 
   /** Makes room. */
-  void grow(long byBytes) {
+  public void grow(long byBytes) {
     try {
       Files.deleteIfExists(place.resolve("filler"));
       long bytes = Files.getFileStore(place).getTotalSpace() + byBytes;

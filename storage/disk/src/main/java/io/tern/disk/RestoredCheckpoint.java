@@ -5,6 +5,7 @@ import io.tern.proto.rows.ImageHead;
 import io.tern.proto.rows.MembershipHead;
 import io.tern.state.Bytes;
 import io.tern.state.FeatureLevel;
+import io.tern.state.catalogue.ClusterSettings;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.Secret;
 import java.io.IOException;
@@ -63,15 +64,36 @@ public final class RestoredCheckpoint {
     return new Made(manifest.applied(), keyring);
   }
 
-  /** Returns the keyring, if it comes by one. */
-  private static Bytes renew(
-      Database database, RocksSettings settings, Predicate<ResourceDefinition> keeps) {
+  /**
+   * How many replicas each data partition is to have, by the catalogue's checkpoint in a backup.
+   *
+   * @param scratch a folder to work in, on the same disk as the checkpoint; deleted afterwards
+   */
+  public static int replicas(Path catalogue, Path scratch, RocksSettings settings)
+      throws IOException {
+    var _ = LiveDirectory.prepare(scratch, catalogue, 0);
+    CatalogueHead head;
+    try (Database database = Database.open(scratch, settings)) {
+      head = head(database).getCatalogue();
+    }
+    Folders.delete(scratch);
+    return head.hasMembership()
+        ? head.getMembership().getSettings().getReplicas()
+        : ClusterSettings.DEFAULT.replicas();
+  }
+
+  private static ImageHead head(Database database) {
     byte[] row = database.get(Table.IMAGE, Keys.imageHead());
     if (row == null) {
       throw new UnreadableBytes("A checkpoint without an image.");
     }
-    ImageHead.Builder head =
-        RowCodec.parse(ImageHead.parser(), ByteBuffer.wrap(row), "image head").toBuilder();
+    return RowCodec.parse(ImageHead.parser(), ByteBuffer.wrap(row), "image head");
+  }
+
+  /** Returns the keyring, if it comes by one. */
+  private static Bytes renew(
+      Database database, RocksSettings settings, Predicate<ResourceDefinition> keeps) {
+    ImageHead.Builder head = head(database).toBuilder();
     switch (head.getMachineCase()) {
       case PARTITION ->
           head.getPartitionBuilder()

@@ -14,12 +14,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings a backup forward to a given time with the {@link LogArchive}. The result depends only on
@@ -33,10 +37,10 @@ final class PointInTime {
   /**
    * The state at that time.
    *
-   * @param checkpoints by the number of the partition
+   * @param checkpoints of the partitions that this node gets
    * @param markMillis earlier than the time that was asked for if the nodes' clocks differed
    */
-  record State(List<Path> checkpoints, long markMillis) {}
+  record State(SortedMap<PartitionId, Path> checkpoints, int dataPartitions, long markMillis) {}
 
   private final long untilMillis;
   private final MachineFactory machines;
@@ -104,39 +108,37 @@ final class PointInTime {
   }
 
   /**
-   * Replays the log.
+   * Where a replay begins.
    *
-   * @param data the new node's folder, which has the backup's segments and gets the later ones
-   * @param work a folder on the same disk
-   * @param checkpoints those of the backup, by the number of the partition
+   * @param catalogue its checkpoint, which is already downloaded
+   * @param isOwn whether this node gets the partition
    */
-  State replay(
-      Path data, Path work, List<Path> checkpoints, RocksSettings rocks, ProgressBar progress)
+  record Start(Path catalogue, PartitionDownloads downloads, Predicate<PartitionId> isOwn) {}
+
+  /**
+   * Replays the logs of all partitions, because each can hold back entries of the others. Of those
+   * that other nodes get, it stores only the index.
+   *
+   * @param data the new node's folder, which gets the segments of its own partitions
+   * @param work a folder on the same disk
+   */
+  State replay(Path data, Path work, Start start, RocksSettings rocks, ProgressBar progress)
       throws IOException {
-    Function<PartitionId, Path> folders = id -> RestoredReplica.folder(data, id);
+    Function<PartitionId, Path> folders =
+        id -> RestoredReplica.folder(start.isOwn().test(id) ? data : work, id);
     List<PartitionId> tooNew;
     State state;
     try (Replay replay =
-        new Replay(new Replay.Scope(untilMillis, true), rocks, machines, folders)) {
-      Map<PartitionId, LogSpool> spools = new HashMap<>();
-      Function<PartitionId, LogSpool> open =
-          id -> {
-            LogSpool spool = new LogSpool(work.resolve("log-" + id.number()));
-            replay.add(
-                id, id.number() < checkpoints.size() ? checkpoints.get(id.number()) : null, spool);
-            requireNotLater(replay.partition(id));
-            return spool;
-          };
-      for (int number = 0; number < checkpoints.size(); number++) {
-        spools.computeIfAbsent(new PartitionId(number), open);
-      }
+        new Replay(new Replay.Scope(untilMillis, true), rocks, machines, folders, start.isOwn())) {
+      Map<PartitionId, LogSpool> spools = openAll(replay, start, work);
+      progress.end();
       AtomicInteger done = new AtomicInteger();
       run.readAll(
           objects,
           object -> {
             byPartition(object)
                 .forEach((id, batches) -> {
-                  LogSpool spool = spools.computeIfAbsent(id, open);
+                  LogSpool spool = spools.computeIfAbsent(id, _ -> open(replay, id, null, work));
                   if (!replay.partition(id).isStopped()) {
                     spool.add(batches);
                   }
@@ -144,7 +146,11 @@ final class PointInTime {
             replay.advance();
             progress.show("log objects replayed:", done.incrementAndGet(), objects.size());
           });
-      state = new State(replay.checkpoints(work.resolve("replayed")), markOf(replay));
+      state =
+          new State(
+              replay.checkpoints(work.resolve("replayed")),
+              replay.defined().size() - 1,
+              markOf(replay));
       tooNew = new ArrayList<>(replay.ids());
       tooNew.removeAll(replay.defined());
     }
@@ -152,6 +158,33 @@ final class PointInTime {
       Folders.delete(folders.apply(id));
     }
     return state;
+  }
+
+  /**
+   * The partitions of other nodes come first, while the disk still has room for a whole checkpoint.
+   * Each download is deleted at once, or it would keep the files that the replay replaces.
+   */
+  private Map<PartitionId, LogSpool> openAll(Replay replay, Start start, Path work)
+      throws IOException {
+    Map<PartitionId, LogSpool> spools = new HashMap<>();
+    spools.put(PartitionId.CATALOGUE, open(replay, PartitionId.CATALOGUE, start.catalogue(), work));
+    Folders.delete(start.catalogue());
+    PartitionDownloads downloads = start.downloads();
+    List<PartitionId> ids = new ArrayList<>(downloads.dataPartitions());
+    ids.sort(Comparator.comparing(start.isOwn()::test));
+    for (PartitionId id : ids) {
+      Path checkpoint = start.isOwn().test(id) ? downloads.whole(id) : downloads.checkpoint(id);
+      spools.put(id, open(replay, id, checkpoint, work));
+      Folders.delete(checkpoint);
+    }
+    return spools;
+  }
+
+  private LogSpool open(Replay replay, PartitionId id, @Nullable Path checkpoint, Path work) {
+    LogSpool spool = new LogSpool(work.resolve("log-" + id.number()));
+    replay.add(id, checkpoint, spool);
+    requireNotLater(replay.partition(id));
+    return spool;
   }
 
   private static Map<PartitionId, List<LogBatch>> byPartition(LogObject object) {

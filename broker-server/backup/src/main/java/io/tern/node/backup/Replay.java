@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,27 +34,32 @@ final class Replay implements AutoCloseable {
   private final RocksSettings rocks;
   private final MachineFactory machines;
   private final Function<PartitionId, Path> folders;
+  private final Predicate<PartitionId> isKept;
   private final CausalOrder order = new CausalOrder();
   private final TreeMap<PartitionId, ReplayedPartition> partitions = new TreeMap<>();
 
   /**
    * @param folders gives the folder that a partition works in
+   * @param isKept whether a partition ends with a checkpoint; the others only decide the order
    */
   Replay(
       Scope scope,
       RocksSettings rocks,
       MachineFactory machines,
-      Function<PartitionId, Path> folders) {
+      Function<PartitionId, Path> folders,
+      Predicate<PartitionId> isKept) {
     this.scope = scope;
     this.rocks = rocks;
     this.machines = machines;
     this.folders = folders;
+    this.isKept = isKept;
   }
 
   /** Adds a partition; without a checkpoint it begins with nothing. */
   void add(PartitionId id, @Nullable Path checkpoint, ReplayedPartition.Batches log) {
     ReplayedPartition partition =
-        new ReplayedPartition(id, folders.apply(id), checkpoint, log, scope, rocks, machines);
+        new ReplayedPartition(
+            id, folders.apply(id), checkpoint, isKept.test(id), log, scope, rocks, machines);
     partitions.put(id, partition);
     order.add(id, partition, partition.applied().index(), partition.marks());
   }
@@ -95,16 +102,17 @@ final class Replay implements AutoCloseable {
     return defined;
   }
 
-  /**
-   * Writes a checkpoint of each defined partition below that folder, and returns them by number.
-   */
-  List<Path> checkpoints(Path parent) {
+  /** Writes a checkpoint of each defined partition that is kept, below that folder. */
+  SortedMap<PartitionId, Path> checkpoints(Path parent) {
     TreeMap<PartitionId, CrossingMarks> marks = new TreeMap<>();
-    List<Path> checkpoints = new ArrayList<>();
+    SortedMap<PartitionId, Path> checkpoints = new TreeMap<>();
     for (PartitionId id : defined()) {
       marks.put(id, partition(id).marks());
-      checkpoints.add(parent.resolve(Integer.toString(id.number())));
-      partition(id).checkpoint(checkpoints.getLast());
+      if (isKept.test(id)) {
+        Path checkpoint = parent.resolve(Integer.toString(id.number()));
+        partition(id).checkpoint(checkpoint);
+        checkpoints.put(id, checkpoint);
+      }
     }
     Cut.contradiction(marks)
         .ifPresent(found -> {

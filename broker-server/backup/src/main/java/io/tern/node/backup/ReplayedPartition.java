@@ -1,7 +1,9 @@
 package io.tern.node.backup;
 
 import io.tern.disk.AppliedIndex;
+import io.tern.disk.CheckpointManifest;
 import io.tern.disk.CommandCodec;
+import io.tern.disk.IndexCopy;
 import io.tern.disk.MessageReader;
 import io.tern.disk.PartitionStore;
 import io.tern.disk.RocksSettings;
@@ -52,6 +54,7 @@ final class ReplayedPartition implements CausalOrder.Log, AutoCloseable {
   private final EntryRunner runner;
   private final Batches batches;
   private final Replay.Scope scope;
+  private final boolean keepsRows;
 
   private AppliedIndex applied;
   private LogBatch batch = LogBatch.getDefaultInstance();
@@ -61,11 +64,14 @@ final class ReplayedPartition implements CausalOrder.Log, AutoCloseable {
   /**
    * @param folder has the segment files that the checkpoint lists, and gets the open database
    * @param checkpoint null to begin with nothing
+   * @param keepsRows if not, only the index is stored: the partition decides as it always does, but
+   *     needs no segments, and can give neither messages nor a checkpoint
    */
   ReplayedPartition(
       PartitionId id,
       Path folder,
       @Nullable Path checkpoint,
+      boolean keepsRows,
       Batches batches,
       Replay.Scope scope,
       RocksSettings rocks,
@@ -73,20 +79,30 @@ final class ReplayedPartition implements CausalOrder.Log, AutoCloseable {
     this.id = id;
     this.batches = batches;
     this.scope = scope;
-    this.store = PartitionStore.open(folder.resolve("live"), checkpoint, rocks, 0);
+    this.keepsRows = keepsRows;
+    this.store =
+        PartitionStore.open(folder.resolve("live"), keepsRows ? checkpoint : null, rocks, 0);
     try {
-      this.machine =
-          machines.make(
-              id,
-              store.storedImage().orElse(null),
-              new IndexCache(store.index(), () -> 2 * IndexLimits.DIRTY_BYTES));
+      IndexCache index = new IndexCache(store.index(), () -> 2 * IndexLimits.DIRTY_BYTES);
+      if (keepsRows || checkpoint == null) {
+        this.machine = machines.make(id, store.storedImage().orElse(null), index);
+        this.applied = store.applied();
+      } else {
+        this.machine =
+            IndexCopy.load(
+                checkpoint,
+                folder.resolve("whole"),
+                store.index(),
+                rocks,
+                image -> machines.make(id, image, index));
+        this.applied = CheckpointManifest.read(checkpoint).applied();
+      }
     } catch (RuntimeException failure) {
       store.close();
       throw failure;
     }
     // The cluster has logged a rule that fails, and rejected its command in the same way.
     this.runner = new EntryRunner(machine, (_, _) -> {});
-    this.applied = store.applied();
   }
 
   @Override
@@ -163,7 +179,9 @@ final class ReplayedPartition implements CausalOrder.Log, AutoCloseable {
   }
 
   private List<Change> write(AppliedIndex index, List<Change> changes) {
-    store.write(index, changes);
+    if (keepsRows) {
+      store.write(index, changes);
+    }
     applied = index;
     return changes;
   }

@@ -96,11 +96,16 @@ final class Rescue {
     List<Path> checkpoints;
     try (RocksSettings rocks = new RocksSettings(RocksBudget.SMALL);
         Replay replay =
-            new Replay(new Replay.Scope(Long.MAX_VALUE, false), rocks, machines, this::folder)) {
+            new Replay(
+                new Replay.Scope(Long.MAX_VALUE, false),
+                rocks,
+                machines,
+                this::folder,
+                _ -> true)) {
       CrossingRepair repair = new CrossingRepair(replay, open(replay));
       repair.run();
       replay.defined().forEach(id -> reports.add(report(id, replay, repair)));
-      checkpoints = replay.checkpoints(work.resolve("replayed"));
+      checkpoints = List.copyOf(replay.checkpoints(work.resolve("replayed")).values());
     }
     long markMillis =
         reports.stream().mapToLong(Report::lastMillis).filter(time -> time > 0).min().orElse(0);

@@ -3,16 +3,17 @@ package io.tern.node.backup;
 import io.tern.command.output.ProgressBar;
 import io.tern.disk.DamagedCheckpoint;
 import io.tern.disk.Folders;
+import io.tern.disk.RestoredCheckpoint;
 import io.tern.disk.RocksBudget;
 import io.tern.disk.RocksSettings;
 import io.tern.disk.StorageFailure;
 import io.tern.disk.UnreadableBytes;
 import io.tern.node.cluster.BackupRecord;
+import io.tern.node.config.Member;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.PrivateFolders;
 import io.tern.node.raft.MachineFactory;
 import io.tern.node.raft.recovery.RestoredReplica;
-import io.tern.proto.cluster.BackupCheckpoint;
 import io.tern.proto.cluster.BackupFile;
 import io.tern.proto.cluster.BackupManifest;
 import io.tern.state.Bytes;
@@ -29,22 +30,24 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a node's data folder from a backup, partition by partition. Every byte is compared with its
- * digest before it is used. Used by {@link RestoreCommand} and {@link RestoreOptions}.
+ * Makes a node's data folder from a backup, with the replicas that {@link FirstPlacement} gives it.
+ * Every byte is compared with its digest before it is used. Used by {@link RestoreCommand} and
+ * {@link RestoreOptions}.
  */
 final class Restore {
-  private static final long MEBIBYTE = 1024 * 1024;
-
   /**
    * What was restored.
    *
+   * @param partitions those that this node got, with the catalogue
    * @param markMillis everything that was acknowledged before this time is there
    */
   record Result(int partitions, long markMillis) {}
@@ -53,8 +56,6 @@ final class Restore {
   private final @Nullable PointInTime later;
   private final ProgressBar progress;
   private final BackupAccess access = new BackupAccess();
-  private long allBytes;
-  private long doneBytes;
   private Result result = new Result(0, 0);
 
   /**
@@ -99,9 +100,13 @@ final class Restore {
     }
   }
 
-  /** Leaves nothing behind when it fails. */
-  Result into(Path data, String nodeId) throws IOException {
-    NodeFolder.restore(data, nodeId, () -> fill(data, nodeId));
+  /**
+   * Leaves nothing behind when it fails.
+   *
+   * @param founders none if they are unknown, and then the node gets every partition
+   */
+  Result into(Path data, String nodeId, List<Member> founders) throws IOException {
+    NodeFolder.restore(data, nodeId, founders, members -> fill(data, nodeId, members));
     return result;
   }
 
@@ -110,34 +115,39 @@ final class Restore {
     return access;
   }
 
-  NodeFolder.Restored fill(Path data, String nodeId) throws IOException {
+  NodeFolder.Restored fill(Path data, String nodeId, List<Member> founders) throws IOException {
     BackupManifest manifest = ManifestFile.read(place);
-    allBytes = BackupRun.bytes(manifest);
+    PartitionDownloads downloads = new PartitionDownloads(place, manifest, data, progress);
     Path incoming = data.resolve(NodeFolder.DOWNLOADS);
-    Bytes keyring = Bytes.EMPTY;
     try (RocksSettings rocks = new RocksSettings(RocksBudget.SMALL)) {
       PrivateFolders.create(incoming);
+      Path catalogue = downloads.whole(PartitionId.CATALOGUE);
+      FirstPlacement placement =
+          new FirstPlacement(
+              founders,
+              RestoredCheckpoint.replicas(catalogue, incoming.resolve("settings"), rocks),
+              downloads.dataPartitions().stream().map(downloads::bytes).toList());
+      placement.requireRoom(downloads.dataPartitions().size());
+      PointInTime.Start start =
+          new PointInTime.Start(catalogue, downloads, id -> placement.holds(nodeId, id));
+      downloads.expect(start.isOwn(), later != null);
       PointInTime.State state =
-          new PointInTime.State(download(data, incoming, manifest), manifest.getMarkMillis());
-      if (later != null) {
-        progress.end();
-        state = later.replay(data, incoming, state.checkpoints(), rocks, progress);
-      }
-      List<Path> checkpoints = state.checkpoints();
-      for (int number = 0; number < checkpoints.size(); number++) {
-        PartitionId id = new PartitionId(number);
-        Bytes found =
-            RestoredReplica.make(data, nodeId, id, checkpoints.get(number), rocks, this::keeps);
-        keyring = id.isCatalogue() ? found : keyring;
-      }
+          later == null
+              ? download(start, manifest.getMarkMillis())
+              : later.replay(data, incoming, start, rocks, progress);
+      // The log may have added partitions.
+      placement.requireRoom(state.dataPartitions());
+      Bytes keyring = makeReplicas(data, nodeId, state, placement, rocks);
       Folders.delete(incoming);
-      result = new Result(checkpoints.size(), state.markMillis());
+      result = new Result(state.checkpoints().size(), state.markMillis());
       String origin =
-          "the backup %s as of %s"
+          "the backup %s as of %s%s"
               .formatted(
                   UUID.nameUUIDFromBytes(manifest.toByteArray()),
-                  Instant.ofEpochMilli(later == null ? state.markMillis() : later.untilMillis()));
-      return new NodeFolder.Restored(keyring, access.mode().text(), checkpoints.size() - 1, origin);
+                  Instant.ofEpochMilli(later == null ? state.markMillis() : later.untilMillis()),
+                  placement.origin(state.dataPartitions()));
+      return new NodeFolder.Restored(
+          keyring, access.mode().text(), state.dataPartitions(), origin, placement.isDivided());
     } catch (IOException | RuntimeException failure) {
       for (String made : List.of(NodeFolder.DOWNLOADS, "partitions", "raft")) {
         Folders.delete(data.resolve(made));
@@ -148,22 +158,38 @@ final class Restore {
     }
   }
 
-  /** Puts the segments into their place, and returns the checkpoints by number. */
-  private List<Path> download(Path data, Path incoming, BackupManifest manifest)
+  /** Downloads this node's partitions as the backup has them. */
+  private static PointInTime.State download(PointInTime.Start start, long markMillis)
       throws IOException {
-    List<Path> checkpoints = new ArrayList<>();
-    for (BackupCheckpoint partition : manifest.getPartitionsList()) {
-      Path checkpoint = incoming.resolve(Integer.toString(partition.getPartition()));
-      for (BackupFile file : partition.getFilesList()) {
-        copy(place, partition.getPartition(), file, checkpoint);
-        advance(file.getBytes());
-      }
-      PartitionId id = new PartitionId(partition.getPartition());
-      SegmentRestore.into(
-          RestoredReplica.segmentFolder(data, id), place, partition, checkpoint, this::advance);
-      checkpoints.add(checkpoint);
+    SortedMap<PartitionId, Path> checkpoints = new TreeMap<>();
+    checkpoints.put(PartitionId.CATALOGUE, start.catalogue());
+    List<PartitionId> all = start.downloads().dataPartitions();
+    for (PartitionId id : all.stream().filter(start.isOwn()).toList()) {
+      checkpoints.put(id, start.downloads().whole(id));
     }
-    return checkpoints;
+    return new PointInTime.State(checkpoints, all.size(), markMillis);
+  }
+
+  /** Returns the catalogue's keyring. */
+  private Bytes makeReplicas(
+      Path data,
+      String nodeId,
+      PointInTime.State state,
+      FirstPlacement placement,
+      RocksSettings rocks)
+      throws IOException {
+    Bytes keyring = Bytes.EMPTY;
+    for (Map.Entry<PartitionId, Path> each : state.checkpoints().entrySet()) {
+      PartitionId id = each.getKey();
+      Bytes found = RestoredReplica.make(data, nodeId, id, each.getValue(), rocks, this::keeps);
+      Folders.delete(each.getValue());
+      if (id.isCatalogue()) {
+        keyring = found;
+      } else if (placement.isDivided()) {
+        RestoredReplica.foundWith(data, id, placement.holders(id));
+      }
+    }
+    return keyring;
   }
 
   /** The new cluster has another identity and another log, which no old reader may continue. */
@@ -202,10 +228,5 @@ final class Restore {
     }
     Files.createDirectories(checkpoint);
     return Files.newOutputStream(target);
-  }
-
-  private void advance(long bytes) {
-    doneBytes += bytes;
-    progress.show("MiB restored:", doneBytes / MEBIBYTE, allBytes / MEBIBYTE);
   }
 }

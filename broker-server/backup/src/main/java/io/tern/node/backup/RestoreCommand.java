@@ -5,13 +5,17 @@ import io.tern.command.output.Console;
 import io.tern.command.output.OutputOption;
 import io.tern.command.output.ProgressBar;
 import io.tern.command.output.Value;
+import io.tern.node.config.Member;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.StoppedFolders;
 import io.tern.node.encryption.DecryptedKeyring;
 import io.tern.node.raft.MachineFactory;
+import io.tern.support.CommandFailure;
+import io.tern.support.Exit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -56,6 +60,15 @@ public final class RestoreCommand implements Callable<Integer> {
   private String nodeId = "n1";
 
   @CommandLine.Option(
+      names = "--cluster",
+      split = ",",
+      paramLabel = "MEMBER",
+      description =
+          "The member list that the nodes will start with. The node then gets only its own"
+              + " replicas.")
+  private List<String> cluster = List.of();
+
+  @CommandLine.Option(
       names = "--until",
       paramLabel = "TIME",
       description =
@@ -81,13 +94,14 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    List<Member> founders = founders();
     Restore restore =
         Restore.of(
             bucket.store(place),
             Restore.millis("--until", until),
             machines,
             ProgressBar.on(console));
-    Restore.Result restored = run(restore);
+    Restore.Result restored = run(restore, founders);
     String mark = Instant.ofEpochMilli(restored.markMillis()).toString();
     String masterKey = DecryptedKeyring.parse(NodeFolder.keyringOf(data)).getMasterKey();
     String needs =
@@ -111,11 +125,28 @@ public final class RestoreCommand implements Callable<Integer> {
     return 0;
   }
 
+  private List<Member> founders() {
+    List<Member> founders;
+    try {
+      founders = cluster.stream().map(Member::parse).toList();
+    } catch (IllegalArgumentException mistake) {
+      throw new CommandFailure(Exit.USAGE, "--cluster: " + mistake.getMessage(), mistake);
+    }
+    List<String> ids = founders.stream().map(Member::id).distinct().toList();
+    if (ids.size() < founders.size()) {
+      throw CommandFailure.usage("--cluster names a node twice");
+    }
+    if (!ids.isEmpty() && !ids.contains(nodeId)) {
+      throw CommandFailure.usage("--node-id " + nodeId + " is not among the members of --cluster");
+    }
+    return founders;
+  }
+
   /** A failure must not leave an empty directory, from which a node would start. */
-  private Restore.Result run(Restore restore) throws IOException {
+  private Restore.Result run(Restore restore, List<Member> founders) throws IOException {
     Path aside = setsAside ? StoppedFolders.setAside(data).orElse(null) : null;
     try {
-      Restore.Result result = restore.into(data.toAbsolutePath(), nodeId);
+      Restore.Result result = restore.into(data.toAbsolutePath(), nodeId, founders);
       if (aside != null) {
         console.err().println("tern: the old data is now in " + aside);
       }

@@ -62,13 +62,13 @@ public final class RestoreOptions {
       }
       return null;
     }
-    return () ->
+    return founders ->
         Restore.of(
                 BackupStore.of(from, access(System.getenv())),
                 untilMillis,
                 machines.get(),
                 ProgressBar.none())
-            .fill(data.toAbsolutePath(), nodeId);
+            .fill(data.toAbsolutePath(), nodeId, founders);
   }
 
   private AwsAccess access(Map<String, String> environment) {

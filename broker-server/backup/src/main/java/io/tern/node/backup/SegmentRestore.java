@@ -19,7 +19,10 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/** Joins the parts of a backup's segments, and verifies every frame. Used by {@link Restore}. */
+/**
+ * Joins the parts of a backup's segments, and verifies every frame. Used by {@link
+ * PartitionDownloads}.
+ */
 final class SegmentRestore {
 
   /**

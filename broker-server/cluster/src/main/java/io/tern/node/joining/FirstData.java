@@ -1,5 +1,6 @@
 package io.tern.node.joining;
 
+import io.tern.node.config.Member;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.TernConfig;
 import io.tern.proto.peer.GreetAnswer;
@@ -7,8 +8,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,8 +35,38 @@ final class FirstData {
     this.keys = keys;
     boolean isEmpty =
         config.lifecycle().restore() == null && folder.unconfirmedPartitions().isEmpty();
-    this.origin = isEmpty ? "" : NOT_YET;
-    this.isPrepared = isEmpty;
+    this.origin = isDivided() ? folder.origin() : isEmpty ? "" : NOT_YET;
+    this.isPrepared = isEmpty || isDivided();
+  }
+
+  /** Whether the restore command has given this node only its own replicas. */
+  boolean isDivided() {
+    return folder.dividedPartitions().isPresent();
+  }
+
+  /** Such replicas already name the other members of their groups. */
+  void requireMembersOfRestore() throws IOException {
+    if (isDivided() && !identities(folder.members()).equals(identities(config.members()))) {
+      throw new IOException(
+          "the data directory was restored for other members; start with --cluster %s, or restore again"
+              .formatted(String.join(",", folder.members().stream().map(Member::text).toList())));
+    }
+  }
+
+  /** The port for clients may be left out of a member list. */
+  private static Set<Member> identities(List<Member> members) {
+    return members.stream()
+        .map(each ->
+            new Member(each.id(), each.zone(), each.host(), each.peerPort(), each.raftPort()))
+        .collect(Collectors.toSet());
+  }
+
+  /** How many data partitions the cluster begins with. */
+  int dataPartitions() {
+    return folder
+        .dividedPartitions()
+        .or(folder::unconfirmedPartitions)
+        .orElse(config.dataPartitions());
   }
 
   String origin() {

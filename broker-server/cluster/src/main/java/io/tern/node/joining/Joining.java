@@ -67,6 +67,7 @@ public final class Joining {
   }
 
   private Enrolment find(Consumer<String> waiting) throws IOException {
+    data.requireMembersOfRestore();
     if (config.members().size() == 1) {
       data.prepare(waiting);
       return founder(Map.of(config.nodeId(), folder.disk()));
@@ -83,9 +84,14 @@ public final class Joining {
     others.remove(config.nodeId());
     while (true) {
       Map<String, GreetAnswer> answers = greetings.exchange(others);
-      keys.adopt(
-          answers.values().stream().map(each -> Bytes.of(each.getKeyring().toByteArray())).toList(),
-          folder);
+      // The nodes of another cluster must not replace the keyring of a restore that is kept.
+      if (!data.isDivided()) {
+        keys.adopt(
+            answers.values().stream()
+                .map(each -> Bytes.of(each.getKeyring().toByteArray()))
+                .toList(),
+            folder);
+      }
       boolean isNew = answers.values().stream().noneMatch(GreetAnswer::getBelongs);
       switch (JoiningVerdict.of(config.nodeId(), folder.disk(), others, answers)) {
         case JoiningVerdict.Founder _ when isNew && differInKeys(answers.values()) ->
@@ -97,6 +103,10 @@ public final class Joining {
           LOG.info("this node is creating a new cluster with {}", others);
           return founder(founder.disks());
         }
+        case JoiningVerdict.Newcomer _ when data.isDivided() ->
+            greetings.pause(
+                "other members belong to a cluster that began without this restore; restore all"
+                    + " nodes with --cluster, or empty this data directory to join them");
         case JoiningVerdict.Newcomer _ when data.hasRestored() ->
             throw new IOException(
                 "a cluster started without this node while it was restoring; start it again to join");
@@ -154,7 +164,7 @@ public final class Joining {
   }
 
   private Enrolment founder(Map<String, String> disks) throws IOException {
-    // Each founder begins with all partitions.
+    // Without a backup, each founder begins with all partitions.
     if (config.dataPartitions() > ClusterLimits.NODE_REPLICAS) {
       throw new IOException(
           "a new cluster can have "
@@ -163,7 +173,6 @@ public final class Joining {
               + config.dataPartitions()
               + "; more can be added when there are more nodes");
     }
-    return new Enrolment(
-        config.nodeId(), disks, folder.unconfirmedPartitions().orElse(config.dataPartitions()));
+    return new Enrolment(config.nodeId(), disks, data.dataPartitions());
   }
 }

@@ -1,5 +1,9 @@
 package io.tern.node.config;
 
+import static io.tern.node.config.FolderFormat.DIVIDED;
+import static io.tern.node.config.FolderFormat.FORMAT;
+import static io.tern.node.config.FolderFormat.UNFINISHED;
+import static io.tern.node.config.FolderFormat.checked;
 import static io.tern.node.config.NodeFiles.CONTENTS;
 import static io.tern.node.config.NodeFiles.MARKS;
 import static io.tern.node.config.NodeFiles.channel;
@@ -36,10 +40,9 @@ public final class NodeFolder implements AutoCloseable {
   /** Where a restore keeps what it has not put into place yet. */
   public static final String DOWNLOADS = "restoring";
 
-  private static final String FORMAT = "1";
-  private static final String PARTITIONS = "data-partitions";
+  static final String PARTITIONS = "data-partitions";
+  static final String DISK = "disk";
   private static final String PEER = "peer";
-  private static final String DISK = "disk";
   private static final String FOUNDERS = "founders";
   private static final String MEMBERS = "members";
   private static final String ACCESS = "access";
@@ -54,9 +57,6 @@ public final class NodeFolder implements AutoCloseable {
   private static final String UNCONFIRMED = "unconfirmed-restore";
 
   private static final int DISK_NAME_BYTES = 4;
-
-  /** Instead of a format, while a restore fills the folder. */
-  private static final String UNFINISHED = "unfinished-restore";
 
   private final FileChannel channel;
   private final FileLock lock;
@@ -121,9 +121,11 @@ public final class NodeFolder implements AutoCloseable {
    * Makes the folder of a node whose data comes from a backup. Nobody can start from it before it
    * is complete.
    *
+   * @param founders none if they are unknown
    * @throws IOException with one clear line when the folder is in use already
    */
-  public static void restore(Path folder, String nodeId, Filling filling) throws IOException {
+  public static void restore(Path folder, String nodeId, List<Member> founders, Filling filling)
+      throws IOException {
     try (FileChannel channel = channel(folder);
         FileLock _ = lock(folder, channel)) {
       if (Files.exists(folder.resolve(MARKS))
@@ -135,7 +137,11 @@ public final class NodeFolder implements AutoCloseable {
       write(folder, marks);
       try {
         protect(folder);
-        Restored restored = filling.fill();
+        Restored restored = filling.fill(founders);
+        marks.setProperty("format", restored.isDivided() ? DIVIDED : FORMAT);
+        if (restored.isDivided()) {
+          marks.setProperty(MEMBERS, text(founders));
+        }
         marks.setProperty(BACKUP_ACCESS, restored.access());
         marks.setProperty(BACKUP_ORIGIN, restored.origin());
         marks.setProperty(PARTITIONS, Integer.toString(restored.dataPartitions()));
@@ -147,7 +153,6 @@ public final class NodeFolder implements AutoCloseable {
         Files.deleteIfExists(folder.resolve(MARKS));
         throw failure;
       }
-      marks.setProperty("format", FORMAT);
       write(folder, marks);
     }
   }
@@ -159,7 +164,7 @@ public final class NodeFolder implements AutoCloseable {
     }
     marks.setProperty(UNCONFIRMED, "0");
     write(folder, marks);
-    Restored restored = filling.fill();
+    Restored restored = filling.fill(config.members());
     marks.setProperty(ACCESS, config.security().access().startAfterRestore(restored.access()));
     marks.setProperty(ORIGIN, restored.origin());
     marks.setProperty(UNCONFIRMED, Integer.toString(restored.dataPartitions()));
@@ -172,7 +177,17 @@ public final class NodeFolder implements AutoCloseable {
     return Optional.ofNullable(marks.getProperty(UNCONFIRMED)).map(Integer::parseInt);
   }
 
-  /** Deletes such a restore. The disk gets a new name first, so that nobody counts on its data. */
+  /** The data partitions of a restore for {@link #members}, until those have founded a cluster. */
+  public Optional<Integer> dividedPartitions() {
+    return DIVIDED.equals(marks.getProperty("format"))
+        ? Optional.of(Integer.parseInt(marks.getProperty(PARTITIONS)))
+        : Optional.empty();
+  }
+
+  /**
+   * Deletes an unconfirmed restore. The disk gets a new name first, so that nobody counts on its
+   * data.
+   */
   public void discardUnconfirmed(TernConfig config) throws IOException {
     marks.putAll(fresh(FORMAT, config.nodeId()));
     write(folder, marks);
@@ -186,7 +201,7 @@ public final class NodeFolder implements AutoCloseable {
   /** Puts the data into its place, durably, or removes what it made. */
   @FunctionalInterface
   public interface Filling {
-    Restored fill() throws IOException;
+    Restored fill(List<Member> founders) throws IOException;
   }
 
   /**
@@ -195,8 +210,10 @@ public final class NodeFolder implements AutoCloseable {
    * @param keyring that the data is encrypted with; no bytes for none
    * @param access the access mode that the cluster had
    * @param origin names the backup and the time; equal for nodes with equal data
+   * @param isDivided whether each founder has only its own replicas
    */
-  public record Restored(Bytes keyring, String access, int dataPartitions, String origin) {}
+  public record Restored(
+      Bytes keyring, String access, int dataPartitions, String origin, boolean isDivided) {}
 
   /** The name of this disk; another one after it was emptied. */
   public String disk() {
@@ -247,7 +264,7 @@ public final class NodeFolder implements AutoCloseable {
   /** Empty until the node knows which peer of which cluster it is. */
   public Optional<Enrolment> enrolment() {
     String partitions = marks.getProperty(PARTITIONS);
-    if (partitions == null) {
+    if (partitions == null || dividedPartitions().isPresent()) {
       return Optional.empty();
     }
     // Before disks had names, a peer was called as its node.
@@ -294,6 +311,10 @@ public final class NodeFolder implements AutoCloseable {
         .collect(Collectors.joining(","));
   }
 
+  private static String text(List<Member> members) {
+    return members.stream().map(Member::text).collect(Collectors.joining(","));
+  }
+
   private static Map<String, String> disks(Properties marks, String key) {
     Map<String, String> founders = new TreeMap<>();
     for (String founder : marks.getProperty(key, "").split(",", -1)) {
@@ -305,7 +326,9 @@ public final class NodeFolder implements AutoCloseable {
     return founders;
   }
 
-  /** The nodes that were found by a DNS name, this one too; none before that. */
+  /**
+   * The nodes that were found by a DNS name or given to a restore, this one too; none before that.
+   */
   public List<Member> members() {
     return Stream.of(marks.getProperty(MEMBERS, "").split(",", -1))
         .filter(member -> !member.isEmpty())
@@ -315,21 +338,22 @@ public final class NodeFolder implements AutoCloseable {
 
   /** Remembers them for all further starts, durably. */
   public void remember(List<Member> members) throws IOException {
-    marks.setProperty(MEMBERS, members.stream().map(Member::text).collect(Collectors.joining(",")));
+    marks.setProperty(MEMBERS, text(members));
     write(folder, marks);
   }
 
   /** Remembers it for all further starts, durably. */
   public void belong(Enrolment enrolment) throws IOException {
-    // What has a folder has a replica here, from the first start on.
+    // What has a folder has a replica here, from the first start on. A restore has made its own.
     Path partitions = folder.resolve("partitions");
-    if (enrolment.dataPartitions() > 0) {
+    if (enrolment.dataPartitions() > 0 && !hasPartitions(folder)) {
       for (int number = 0; number <= enrolment.dataPartitions(); number++) {
         Files.createDirectories(partitions.resolve(Integer.toString(number)));
       }
       force(partitions);
     }
     marks.remove(UNCONFIRMED);
+    marks.setProperty("format", FORMAT);
     marks.setProperty(PEER, enrolment.peer());
     marks.setProperty(FOUNDERS, text(enrolment.founders()));
     marks.setProperty(PARTITIONS, Integer.toString(enrolment.dataPartitions()));
@@ -340,42 +364,6 @@ public final class NodeFolder implements AutoCloseable {
   public void close() throws IOException {
     lock.release();
     channel.close();
-  }
-
-  private static Properties checked(Properties marks, TernConfig config) throws IOException {
-    if (UNFINISHED.equals(marks.getProperty("format"))) {
-      throw new IOException(
-          "a restore into the data directory did not finish; empty the directory and"
-              + " restore again");
-    }
-    if (marks.getProperty("format") == null || marks.getProperty("node") == null) {
-      throw new IOException(
-          "node.properties of the data directory "
-              + config.dataDirectory()
-              + " is damaged: the format or the node ID is missing. Restore the directory, or"
-              + " empty it if the cluster has other nodes: this node then copies the data"
-              + " from them");
-    }
-    if (!FORMAT.equals(marks.getProperty("format"))) {
-      throw new IOException(
-          "the data directory has format "
-              + marks.getProperty("format")
-              + ", this version reads format "
-              + FORMAT);
-    }
-    if (!config.nodeId().equals(marks.getProperty("node"))) {
-      throw new IOException(
-          "the data directory belongs to node "
-              + marks.getProperty("node")
-              + ", not to "
-              + config.nodeId());
-    }
-    boolean named = !marks.getProperty(DISK, "").isEmpty();
-    String partitions = marks.getProperty(PARTITIONS, named ? "0" : "");
-    if (!partitions.matches("\\d{1,4}")) {
-      throw new IOException("node.properties of the data directory is damaged");
-    }
-    return marks;
   }
 
   private static Properties fresh(String format, String nodeId) {

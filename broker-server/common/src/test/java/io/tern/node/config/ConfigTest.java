@@ -146,7 +146,8 @@ class ConfigTest {
   @ParameterizedTest
   @ValueSource(strings = {"open", "log", "closed"})
   void aRestoreNeverOpensAClusterFurther(String ofBackup, @TempDir Path folder) throws IOException {
-    NodeFolder.restore(folder, "n1", () -> new NodeFolder.Restored(Bytes.EMPTY, ofBackup, 1, ""));
+    NodeFolder.restore(
+        folder, "n1", List.of(), _ -> new NodeFolder.Restored(Bytes.EMPTY, ofBackup, 1, "", false));
     try (NodeFolder first = NodeFolder.open(config(folder, "n1", 1))) {
       assertThat(first.access()).isEqualTo(ofBackup);
       first.rememberAccess("open");
@@ -159,7 +160,10 @@ class ConfigTest {
   @Test
   void theIdentityOfTheClusterOutlastsARestart(@TempDir Path folder) throws IOException {
     NodeFolder.restore(
-        folder, "n1", () -> new NodeFolder.Restored(Bytes.EMPTY, "open", 1, "monday"));
+        folder,
+        "n1",
+        List.of(),
+        _ -> new NodeFolder.Restored(Bytes.EMPTY, "open", 1, "monday", false));
     try (NodeFolder first = NodeFolder.open(config(folder, "n1", 1))) {
       first.rememberCluster("a", Map.of("n2", "d2"));
     }

@@ -53,7 +53,8 @@ class CrossingRepairTest {
                   new Replay.Scope(Long.MAX_VALUE, false),
                   rocks,
                   MachineFactory::real,
-                  id -> folder.resolve("work/" + id.number()))) {
+                  id -> folder.resolve("work/" + id.number()),
+                  _ -> true)) {
             rescue(replay, logs, random, survivor == 0 ? 1 + random.nextInt(3) : -1);
           } catch (AssertionError | RuntimeException failure) {
             throw new AssertionError("seed " + seed + ", survivor " + survivor, failure);

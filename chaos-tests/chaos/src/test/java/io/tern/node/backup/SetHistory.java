@@ -205,7 +205,7 @@ final class SetHistory implements AutoCloseable {
       BackupStore backup, @Nullable PointInTime later, SmallCluster original, long millis)
       throws IOException {
     Path data = nextFolder();
-    var _ = new Restore(backup, later, ProgressBar.on(QUIET)).into(data, "n1");
+    var _ = new Restore(backup, later, ProgressBar.on(QUIET)).into(data, "n1", List.of());
     SmallCluster copy = new SmallCluster(data, clock, rocks);
     assertThat(copy.state()).isEqualTo(original.history.floorEntry(millis).getValue());
     return copy;

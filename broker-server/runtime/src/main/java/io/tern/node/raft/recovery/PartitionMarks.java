@@ -27,7 +27,9 @@ public final class PartitionMarks {
     REBUILT,
     /** The replica was made empty and is no member yet. */
     JOINING,
-    /** The partition was new, with the members that stand here; nobody has led it yet. */
+    /**
+     * The partition is new or restored, with the members that stand here; nobody has led it yet.
+     */
     FOUNDED,
     /** The membership is being ended: Ratis may close the replica at any time. */
     LEAVING,

@@ -4,20 +4,25 @@ import io.tern.disk.Checkpoints;
 import io.tern.disk.RestoredCheckpoint;
 import io.tern.disk.RocksSettings;
 import io.tern.disk.SegmentStore;
+import io.tern.node.config.Member;
+import io.tern.node.raft.Peer;
 import io.tern.node.raft.RaftSettings;
 import io.tern.node.raft.disk.FileTrees;
 import io.tern.node.raft.log.VoteFile;
+import io.tern.node.raft.ratis.RatisNames;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.ResourceDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Predicate;
+import org.apache.ratis.protocol.RaftPeer;
 
 /**
  * Puts a partition of a backup where a node finds it at its first start: a checkpoint without a
- * log, as after healing. All nodes of the new cluster are made so, and begin alike. Used by the
+ * log, as after healing. All replicas of the partition are made so, and begin alike. Used by the
  * restore.
  */
 public final class RestoredReplica {
@@ -66,6 +71,18 @@ public final class RestoredReplica {
       FileTrees.force(made);
     }
     return restored.keyring();
+  }
+
+  /** Names the group's first members durably. Without this they are all founders. */
+  public static void foundWith(Path data, PartitionId partition, List<Member> members)
+      throws IOException {
+    List<RaftPeer> peers =
+        members.stream()
+            .map(member -> RatisNames.peer(new Peer(member.id(), member.host(), member.raftPort())))
+            .toList();
+    Path folder = folder(data, partition);
+    new PartitionMarks(folder).set(PartitionMarks.Mark.FOUNDED, RatisNames.text(peers));
+    FileTrees.force(folder);
   }
 
   private static Path parent(Path folder) throws IOException {

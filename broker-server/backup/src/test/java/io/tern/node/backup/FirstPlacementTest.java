@@ -1,0 +1,104 @@
+package io.tern.node.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tern.node.config.Member;
+import io.tern.state.PartitionId;
+import io.tern.state.limits.ClusterLimits;
+import java.util.Collections;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Founders divide a backup alike, over the zones, and within their room. */
+class FirstPlacementTest {
+  private static final List<Long> SIZES = List.of(90L, 1L, 80L, 2L, 70L, 3L, 60L, 4L);
+
+  @ParameterizedTest
+  @CsvSource({
+    "abcabc, 3",
+    "aabbcc, 3",
+    "abcabcabc, 5",
+    "aaaaa, 3",
+    "aabb, 3",
+    "abcde, 3",
+    "abc, 1"
+  })
+  void replicasAreSpreadOverZonesAndNodes(String zones, int replicas) {
+    List<Member> members = members(zones);
+    FirstPlacement placement = new FirstPlacement(members, replicas, SIZES);
+    long zoneCount = zones.chars().distinct().count();
+    // The last four partitions are not in the backup.
+    List<PartitionId> partitions = partitions(SIZES.size() + 4);
+    for (PartitionId id : partitions) {
+      assertThat(placement.holders(id)).hasSize(replicas).doesNotHaveDuplicates();
+      assertThat(placement.holders(id).stream().map(Member::zone).distinct().count())
+          .isEqualTo(Math.min(replicas, zoneCount));
+    }
+    IntSummaryStatistics held =
+        members.stream()
+            .mapToInt(node ->
+                (int) partitions.stream().filter(id -> placement.holds(node.id(), id)).count())
+            .summaryStatistics();
+    assertThat(held.getMax() - held.getMin()).isLessThanOrEqualTo(1);
+    assertThat(placement.holders(PartitionId.CATALOGUE)).isEqualTo(members);
+  }
+
+  @Test
+  void largePartitionsDoNotGatherOnOneNode() {
+    FirstPlacement placement = new FirstPlacement(members("abcabc"), 3, SIZES);
+    for (Member node : members("abcabc")) {
+      assertThat(
+              partitions(SIZES.size()).stream()
+                  .filter(id -> placement.holds(node.id(), id))
+                  .mapToLong(id -> SIZES.get(id.number() - 1))
+                  .sum())
+          .isEqualTo(155);
+    }
+  }
+
+  @Test
+  void theOriginShowsAnotherPlacementButNotAnotherOrderOfTheList() {
+    String origin = new FirstPlacement(members("abcabc"), 3, SIZES).origin(8);
+    assertThat(new FirstPlacement(members("abcabc").reversed(), 3, SIZES).origin(8))
+        .isEqualTo(origin);
+    assertThat(new FirstPlacement(members("abcaba"), 3, SIZES).origin(8)).isNotEqualTo(origin);
+    assertThat(new FirstPlacement(members("abcabcd"), 3, SIZES).origin(8)).isNotEqualTo(origin);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"''", "a", "abc"})
+  void fewOrUnknownFoundersHaveEverything(String zones) {
+    FirstPlacement placement = new FirstPlacement(members(zones), 3, SIZES);
+    assertThat(placement.origin(8)).isEmpty();
+    assertThat(partitions(8)).allMatch(id -> placement.holds("n1", id));
+  }
+
+  @Test
+  void tooFewNodesAreRefused() {
+    int partitions = ClusterLimits.NODE_REPLICAS + 1;
+    List<Long> sizes = Collections.nCopies(partitions, 1L);
+    new FirstPlacement(members("abcabc"), 3, sizes).requireRoom(partitions);
+    new FirstPlacement(List.of(), 3, sizes).requireRoom(partitions);
+    for (String zones : List.of("abc", "abcaaa")) {
+      assertThatThrownBy(() -> new FirstPlacement(members(zones), 3, sizes).requireRoom(partitions))
+          .hasMessageContaining("too few nodes")
+          .hasMessageContaining("would hold " + partitions);
+    }
+  }
+
+  private static List<PartitionId> partitions(int count) {
+    return IntStream.rangeClosed(1, count).mapToObj(PartitionId::new).toList();
+  }
+
+  /** One node for each letter, which names its zone. */
+  private static List<Member> members(String zones) {
+    return IntStream.range(0, zones.length())
+        .mapToObj(i -> new Member("n" + (i + 1), zones.substring(i, i + 1), "host", 1, 2))
+        .toList();
+  }
+}
