@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.state.limits.PollLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -129,6 +130,47 @@ class SpreadQueueTest {
     // Who does not know of it creates the queue as ever.
     assertThat(service.sqs().createQueue(r -> r.queueName(queue.name())).queueUrl())
         .endsWith(queue.name());
+  }
+
+  @Test
+  void longPollsDrainTheOldestBacklogFirstInFullBatches() {
+    assertBacklogComesFirst(TestQueue.PATIENT);
+  }
+
+  @Test
+  void shortPollsDrainTheOldestBacklogFirstInFullBatches() {
+    assertBacklogComesFirst(0);
+  }
+
+  /** Without a preference, half of the receives would get only the few new messages. */
+  private void assertBacklogComesFirst(int waitSeconds) {
+    int receives = 40;
+    TestQueue queue = TestQueue.standard(service, "spread-backlog");
+    for (int batch = 0; batch < receives; batch++) {
+      List<SendMessageBatchRequestEntry> entries =
+          IntStream.range(10 * batch, 10 * batch + 10)
+              .mapToObj(Integer::toString)
+              .map(
+                  body -> SendMessageBatchRequestEntry.builder().id(body).messageBody(body).build())
+              .toList();
+      service.sqs().sendMessageBatch(r -> r.queueUrl(queue.url()).entries(entries));
+    }
+    long oldFromMillis = System.currentTimeMillis() + PollLimits.SAME_AGE_MILLIS;
+    setPartitions(queue, "2");
+    await().until(() -> System.currentTimeMillis() > oldFromMillis);
+
+    List<Integer> old = new ArrayList<>();
+    for (int i = 0; i < receives; i++) {
+      queue.send("new");
+      queue.send("new");
+      List<String> bodies = TestQueue.bodiesOf(queue.receive(TestQueue.LONG, waitSeconds));
+      if (!bodies.contains("new")) {
+        assertThat(bodies).hasSize(10);
+        bodies.forEach(body -> old.add(Integer.valueOf(body)));
+      }
+    }
+    assertThat(old).hasSizeGreaterThanOrEqualTo(10 * receives * 3 / 4);
+    assertThat(old).isEqualTo(IntStream.range(0, old.size()).boxed().toList());
   }
 
   @Test

@@ -95,6 +95,11 @@ public final class PartitionRouter implements CommandSender {
     this.isOutdated = isOutdated;
   }
 
+  /** The clock of this node. */
+  public WallClock clock() {
+    return clock;
+  }
+
   /** The term of a partition that this node leads. */
   public Optional<LeaderTerm> term(PartitionId partition) {
     return Optional.ofNullable(terms.get(partition));

@@ -41,7 +41,7 @@ public final class QueueRouter {
     this.recorder = recorder;
     this.router = router;
     this.leaders = new RoutedLeaders(router);
-    this.polls = new SpreadPolls(leaders, timer);
+    this.polls = new SpreadPolls(leaders, timer, router.clock());
   }
 
   /**

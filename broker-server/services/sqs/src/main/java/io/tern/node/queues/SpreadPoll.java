@@ -1,5 +1,6 @@
 package io.tern.node.queues;
 
+import io.tern.node.config.WallClock;
 import io.tern.node.queues.ReceivedMessages.Messages;
 import io.tern.node.queues.ReceivedMessages.Refused;
 import io.tern.node.raft.RaftFailure;
@@ -7,6 +8,8 @@ import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.QueuePart;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.Limits;
+import io.tern.state.limits.QueueAttributes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,8 @@ final class SpreadPoll {
 
   private final SpreadPolls.Leaders leaders;
   private final Room room;
+  private final PartChoice choice;
+  private final WallClock clock;
   private final QueueDefinition queue;
   private final ReceiveRequest request;
   private final CompletableFuture<ReceivedMessages> answer = new CompletableFuture<>();
@@ -45,18 +50,21 @@ final class SpreadPoll {
   SpreadPoll(
       SpreadPolls.Leaders leaders,
       Room room,
-      PartRotation turns,
+      PartChoice choice,
+      WallClock clock,
       QueueDefinition queue,
       ReceiveRequest request) {
     this.leaders = leaders;
     this.room = room;
+    this.choice = choice;
+    this.clock = clock;
     this.queue = queue;
     this.request = request;
     // An attempt that is repeated must come to the part that knows it.
     this.first =
         isAttempt()
             ? Math.floorMod(request.attemptId().hashCode(), queue.parts())
-            : turns.next(queue.parts());
+            : choice.next(clock.wallMillis());
     var _ = answer.whenComplete((_, _) -> cancelAttempt());
   }
 
@@ -107,6 +115,7 @@ final class SpreadPoll {
     if (answer.isDone()) {
       return;
     }
+    choice.asked(part.queue().partIndex(), clock.wallMillis());
     CompletableFuture<ReceivedMessages> receive =
         leaders.receive(
             part.partition(),
@@ -126,6 +135,7 @@ final class SpreadPoll {
 
   private void received(
       QueuePart part, @Nullable ReceivedMessages found, @Nullable Throwable failure) {
+    learn(part.queue().partIndex(), found);
     switch (found) {
       case null -> failed(failure == null ? new IllegalStateException("no answer") : failure);
       case Messages messages when messages.messages().isEmpty() -> askNext();
@@ -140,6 +150,28 @@ final class SpreadPoll {
       }
       case Refused other -> answer.complete(other);
     }
+  }
+
+  private void learn(int part, @Nullable ReceivedMessages found) {
+    if (found instanceof Messages batch && batch.messages().size() >= fullBatch()) {
+      long sentMillis = Long.MAX_VALUE;
+      for (ReceivedMessages.Message message : batch.messages()) {
+        sentMillis = Math.min(sentMillis, message.stored().sentMillis());
+      }
+      choice.foundBacklog(part, sentMillis);
+    } else {
+      choice.foundNoBacklog(part, clock.wallMillis());
+    }
+  }
+
+  /**
+   * A part that delivers fewer messages than this has no more. A FIFO queue may have more behind
+   * any message, and a wide receive shares what there is with others.
+   */
+  private int fullBatch() {
+    return queue.attributes().containsKey(QueueAttributes.FIFO_QUEUE)
+        ? 1
+        : Math.min(request.maxMessages(), Limits.BATCH_ENTRIES);
   }
 
   /** A part that nobody leads has hidden nothing, and the others may have messages. */

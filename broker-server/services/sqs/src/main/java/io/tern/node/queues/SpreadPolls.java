@@ -1,14 +1,17 @@
 package io.tern.node.queues;
 
+import io.tern.node.config.WallClock;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.QueuePart;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.PollLimits;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,20 +58,26 @@ final class SpreadPolls {
     }
   }
 
+  /** A queue that is spread further starts with a new {@link PartChoice}. */
+  private record Spread(QueueId queue, int parts) {}
+
   private final Leaders leaders;
+  private final WallClock clock;
   private final ScheduledExecutorService timer;
   private final PartRotation turns = new PartRotation();
   private final Map<QueueId, Waiting> waiting = new HashMap<>();
+  private final LinkedHashMap<Spread, PartChoice> choices = new LinkedHashMap<>();
   private int parked;
 
-  SpreadPolls(Leaders leaders, ScheduledExecutorService timer) {
+  SpreadPolls(Leaders leaders, ScheduledExecutorService timer, WallClock clock) {
+    this.clock = clock;
     this.leaders = leaders;
     this.timer = timer;
   }
 
   /** Receives from any of the queue's parts; cancelling the future ends the wait. */
   CompletableFuture<ReceivedMessages> receive(QueueDefinition queue, ReceiveRequest request) {
-    SpreadPoll poll = new SpreadPoll(leaders, this::park, turns, queue, request);
+    SpreadPoll poll = new SpreadPoll(leaders, this::park, choice(queue), clock, queue, request);
     if (request.waitMillis() > 0) {
       poll.endsWith(
           timer.schedule(() -> waitEnded(poll), request.waitMillis(), TimeUnit.MILLISECONDS));
@@ -76,6 +85,17 @@ final class SpreadPolls {
     }
     poll.askNext();
     return poll.answer();
+  }
+
+  private synchronized PartChoice choice(QueueDefinition queue) {
+    Spread spread = new Spread(queue.queue(), queue.parts());
+    PartChoice known = choices.get(spread);
+    PartChoice choice = known == null ? new PartChoice(spread.parts(), turns) : known;
+    choices.putLast(spread, choice);
+    if (choices.size() > PollLimits.SPREAD_QUEUES) {
+      choices.pollFirstEntry();
+    }
+    return choice;
   }
 
   /** Ends every wait with what there is: nothing. The node is about to stop. */

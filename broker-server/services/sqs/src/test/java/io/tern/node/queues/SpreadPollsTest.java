@@ -3,6 +3,7 @@ package io.tern.node.queues;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.disk.StoredMessage;
+import io.tern.node.config.WallClock;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.Bytes;
 import io.tern.state.Delivery;
@@ -45,7 +46,7 @@ class SpreadPollsTest {
   void aMessageInAnyPartWakesTheReceiverThatWaitedLongest() {
     for (int part = 0; part < PARTS; part++) {
       Parts parts = new Parts(null);
-      SpreadPolls polls = new SpreadPolls(parts, timer);
+      SpreadPolls polls = new SpreadPolls(parts, timer, WallClock.system());
       CompletableFuture<ReceivedMessages> first = polls.receive(queue(), request(WAIT_MILLIS));
       parts.runAll();
       CompletableFuture<ReceivedMessages> second = polls.receive(queue(), request(WAIT_MILLIS));
@@ -64,7 +65,7 @@ class SpreadPollsTest {
   @Test
   void aShortPollAsksAllPartsAndHidesInOne() {
     Parts parts = new Parts(null);
-    SpreadPolls polls = new SpreadPolls(parts, timer);
+    SpreadPolls polls = new SpreadPolls(parts, timer, WallClock.system());
     CompletableFuture<ReceivedMessages> empty = polls.receive(queue(), request(0));
     parts.runAll();
     assertThat(count(empty)).isZero();
@@ -82,7 +83,7 @@ class SpreadPollsTest {
   void aPartThatNobodyLeadsHidesNoneOfTheOthers() {
     for (long waitMillis : new long[] {0, WAIT_MILLIS}) {
       Parts parts = new Parts(null);
-      SpreadPolls polls = new SpreadPolls(parts, timer);
+      SpreadPolls polls = new SpreadPolls(parts, timer, WallClock.system());
       parts.headless.add(0);
       for (int part = 1; part < PARTS; part++) {
         parts.arrive(part);
@@ -102,7 +103,7 @@ class SpreadPollsTest {
       parts.headless.add(part);
     }
     CompletableFuture<ReceivedMessages> answer =
-        new SpreadPolls(parts, timer).receive(queue(), request(WAIT_MILLIS));
+        new SpreadPolls(parts, timer, WallClock.system()).receive(queue(), request(WAIT_MILLIS));
     parts.runAll();
     assertThat(answer).isCompletedExceptionally();
   }
@@ -113,7 +114,7 @@ class SpreadPollsTest {
     for (int seed = 0; seed < 2_000; seed++) {
       Random random = new Random(seed);
       Parts parts = new Parts(random);
-      SpreadPolls polls = new SpreadPolls(parts, timer);
+      SpreadPolls polls = new SpreadPolls(parts, timer, WallClock.system());
       List<CompletableFuture<ReceivedMessages>> all = new ArrayList<>();
       for (int step = 0; step < 60; step++) {
         switch (random.nextInt(6)) {
