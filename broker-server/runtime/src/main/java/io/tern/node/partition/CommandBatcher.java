@@ -110,8 +110,8 @@ public final class CommandBatcher implements AutoCloseable {
   }
 
   /**
-   * The same for a leader task's command that nobody waits for: it rides in the next entry, and
-   * asks for one of its own only when there was none for so long.
+   * The same for a command that can wait so long: it rides in the next entry, and asks for one of
+   * its own only when there was none in that time.
    */
   public CompletableFuture<Reply> submitWithin(Command command, long millis) {
     if (millis == 0) {
@@ -130,6 +130,11 @@ public final class CommandBatcher implements AutoCloseable {
       enqueue(one);
     }
     return replyUnlessClosed(one);
+  }
+
+  /** Whether recent entries were on average less than this far apart. */
+  public boolean expectsEntryWithin(long millis) {
+    return deferred.meanGapNanos() < TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
   private CompletableFuture<Reply> replyUnlessClosed(WaitingCommands.One one) {

@@ -14,7 +14,13 @@ final class DeferredCommands {
   private static final long STEADY_NANOS =
       TimeUnit.MILLISECONDS.toNanos(ClusterLimits.STEADY_ENTRY_MILLIS);
 
-  private record Deferred(WaitingCommands commands, long dueNanos, boolean delaysClient) {}
+  /** The mean gap follows about so many entries. */
+  private static final int AVERAGED_GAPS = 16;
+
+  /** A longer gap counts as this one, so that the mean soon recovers from an idle time. */
+  private static final long LONGEST_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private record Deferred(WaitingCommands commands, long dueNanos, boolean wasOffered) {}
 
   private final List<Deferred> all = new ArrayList<>();
   private final WaitHistory history = new WaitHistory();
@@ -23,12 +29,20 @@ final class DeferredCommands {
   private long steadyUntilNanos;
 
   private boolean isSteady;
+  private long lastEntryNanos;
+  private long meanGapNanos = LONGEST_GAP_NANOS;
 
   DeferredCommands(long nowNanos) {
     this.steadyUntilNanos = nowNanos;
+    this.lastEntryNanos = nowNanos;
   }
 
-  /** Defers commands that no client waits for. */
+  /** The mean time between recent entries. */
+  synchronized long meanGapNanos() {
+    return meanGapNanos;
+  }
+
+  /** Defers commands until the given time at the latest, whatever the traffic is. */
   synchronized void add(WaitingCommands commands, long dueNanos) {
     all.add(new Deferred(commands, dueNanos, false));
   }
@@ -47,12 +61,15 @@ final class DeferredCommands {
 
   /** Adds all that fit to an entry that is being formed. */
   synchronized void join(PendingEntry entry, long nowNanos) {
+    long gapNanos = Math.min(nowNanos - lastEntryNanos, LONGEST_GAP_NANOS);
+    meanGapNanos += (gapNanos - meanGapNanos) / AVERAGED_GAPS;
+    lastEntryNanos = nowNanos;
     isSteady = nowNanos - steadyUntilNanos < 0;
     steadyUntilNanos = nowNanos + STEADY_NANOS;
     while (!all.isEmpty() && entry.fits(all.getFirst().commands())) {
       Deferred next = all.removeFirst();
       entry.take(next.commands());
-      if (next.delaysClient()) {
+      if (next.wasOffered()) {
         history.paidOff();
       }
     }
@@ -63,7 +80,7 @@ final class DeferredCommands {
     if (untilDueNanos(nowNanos) > 0) {
       return List.of();
     }
-    if (all.stream().anyMatch(each -> each.delaysClient() && nowNanos - each.dueNanos() >= 0)) {
+    if (all.stream().anyMatch(each -> each.wasOffered() && nowNanos - each.dueNanos() >= 0)) {
       history.missed();
     }
     return takeAll();

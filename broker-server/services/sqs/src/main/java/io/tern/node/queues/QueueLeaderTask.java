@@ -22,6 +22,7 @@ import io.tern.state.Reply;
 import io.tern.state.TopicChange;
 import io.tern.state.TopicCommand;
 import io.tern.state.TopicId;
+import io.tern.state.limits.PollLimits;
 import io.tern.state.partition.PartitionMachine;
 import io.tern.state.queue.QueueGauge;
 import io.tern.state.queue.QuietGauge;
@@ -43,6 +44,7 @@ public final class QueueLeaderTask implements LeaderTask {
   private final QueueTraffic traffic;
   private final QueueGauges gauges = new QueueGauges();
   private final DeadLetterWaits deadLetters = new DeadLetterWaits();
+  private final IdleConsumers idle = new IdleConsumers();
   private final List<QueueListener> listeners = new CopyOnWriteArrayList<>();
   private final QueuePorts ports;
   private final MessageBodies bodies;
@@ -90,12 +92,15 @@ public final class QueueLeaderTask implements LeaderTask {
     if (!takesReceive(queue)) {
       return withBodies(request, AdmissionControl.MEMORY_REFUSAL);
     }
+    long beganMillis = queueMillis();
     CompletableFuture<Reply> reply = polls.receive(request, enough);
     CompletableFuture<ReceivedMessages> answer =
-        reply.thenCompose(taken ->
-            deadLetters.hasAny(queue)
-                ? deadLetters.ofQueue(queue).thenCompose(_ -> withBodies(request, taken))
-                : withBodies(request, taken));
+        reply.thenCompose(taken -> {
+          idle.received(queue, taken, queueMillis() - beganMillis);
+          return deadLetters.hasAny(queue)
+              ? deadLetters.ofQueue(queue).thenCompose(_ -> withBodies(request, taken))
+              : withBodies(request, taken);
+        });
     var _ =
         answer.whenComplete((_, _) -> {
           if (answer.isCancelled() && !reply.cancel(false) && !reply.isCompletedExceptionally()) {
@@ -246,14 +251,18 @@ public final class QueueLeaderTask implements LeaderTask {
         || (command instanceof TopicCommand.Publish publish && publish.deduplication() != null);
   }
 
-  /** A delete is not urgent if it holds nothing back, and other consumers are idle. */
+  /** A delete is not urgent if it holds nothing back, and its consumer or others are idle. */
   @Override
   public @Nullable CompletableFuture<List<Reply>> prepare(List<Command> commands) {
     if (commands.size() == 1
         && commands.getFirst() instanceof Command.DeleteMessage delete
-        && gauges.find(delete.queue()).filter(gauge -> gauge.visible() == 0).isPresent()
-        && polls.receivers(delete.queue()) > 1) {
-      return batcher.submitWithNext(delete).thenApply(List::of);
+        && gauges.find(delete.queue()).filter(gauge -> gauge.visible() == 0).isPresent()) {
+      if (idle.take(delete) && batcher.expectsEntryWithin(PollLimits.IDLE_DELETE_MILLIS)) {
+        return batcher.submitWithin(delete, PollLimits.IDLE_DELETE_MILLIS).thenApply(List::of);
+      }
+      if (polls.receivers(delete.queue()) > 1) {
+        return batcher.submitWithNext(delete).thenApply(List::of);
+      }
     }
     return null;
   }

@@ -70,6 +70,7 @@ public final class LedPartition implements AutoCloseable {
   private final QueueTraffic traffic = new QueueTraffic(new ResourceSamples());
   private final Function<Executor, LeaderComponent> otherComponent;
   private final BrowseLane browses;
+  private final WallClock clock;
   private final ConcurrentLinkedQueue<List<Command>> entries = new ConcurrentLinkedQueue<>();
   private long index;
   private long installed;
@@ -82,15 +83,23 @@ public final class LedPartition implements AutoCloseable {
 
   /** With a component that builds on queues; it is given the pool for disk reads. */
   public LedPartition(Path folder, Function<Executor, LeaderComponent> otherComponent) {
-    this(folder, new BrowseLane(), otherComponent);
+    this(folder, new BrowseLane(), otherComponent, WallClock.system());
   }
 
   LedPartition(Path folder, BrowseLane browses) {
-    this(folder, browses, _ -> _ -> {});
+    this(folder, browses, _ -> _ -> {}, WallClock.system());
+  }
+
+  LedPartition(Path folder, WallClock clock) {
+    this(folder, new BrowseLane(), _ -> _ -> {}, clock);
   }
 
   private LedPartition(
-      Path folder, BrowseLane browses, Function<Executor, LeaderComponent> otherComponent) {
+      Path folder,
+      BrowseLane browses,
+      Function<Executor, LeaderComponent> otherComponent,
+      WallClock clock) {
+    this.clock = clock;
     this.browses = browses;
     store = PartitionStore.open(folder, null, rocks);
     this.otherComponent = otherComponent;
@@ -218,7 +227,7 @@ public final class LedPartition implements AutoCloseable {
         this::send,
         diskReads,
         timer,
-        WallClock.system(),
+        clock,
         new NodeMemory(HeapBudget.ofThisNode()),
         Throwable::printStackTrace);
   }
