@@ -31,11 +31,14 @@ compile() {
 }
 compile sqsload -lssl -lcrypto -lm || fail "the load generator cannot be built; it needs the headers of OpenSSL (libssl-dev)"
 compile relay -pthread || fail "the relay cannot be built"
+compile synccount -shared -fPIC -ldl || fail "the counter of fsyncs cannot be built"
 
-if [ "${1:-}" = full_index ]; then
+case ${1:-} in full_index | scaling | small)
+  program=$1
   shift
-  PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/full_index.py" "$@"
-fi
+  PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/$program.py" "$@"
+  ;;
+esac
 
 # The one that uses the Java client. Its class path is the node's, without the logging: that would go to its output.
 libraries=$here/../../broker-server/node/target/lib
@@ -46,4 +49,9 @@ mkdir -p "$target/clientload"
 printf '%s\n' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
   -cp "\"$class_path\"" >"$target/clientload.args"
 
-PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/bench.py" "$@"
+program=bench
+if [ "${1:-}" = sizes ]; then
+  program=$1
+  shift
+fi
+PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/$program.py" "$@"

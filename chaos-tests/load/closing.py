@@ -3,6 +3,7 @@
 import base64
 import os
 import subprocess
+from collections.abc import Sequence
 from pathlib import Path
 
 OWNER = {"AWS_ACCESS_KEY_ID": "owner", "AWS_SECRET_ACCESS_KEY": "secret-of-the-owner"}
@@ -25,9 +26,11 @@ access:
 class Closing:
     """The keys and certificates of one server, in its folder."""
 
-    def __init__(self, tern: list[str], folder: Path, tls: bool) -> None:
+    def __init__(self, tern: list[str], folder: Path, tls: bool, hosts: Sequence[str] = ()) -> None:
+        """`hosts` are the names of the nodes, if clients may learn those."""
         self.tern = tern
         self.folder = folder
+        self.names = [f"--name={name}" for name in ("localhost", "127.0.0.1", *hosts)] if hosts else []
         self.authority = folder / "ca.crt" if tls else None
 
     def options(self) -> list[str]:
@@ -41,7 +44,7 @@ class Closing:
             f"--master-key-file={master_key}",
         ]
         if self.authority:
-            self.run("cluster", "certificates", f"--out={self.folder}")
+            self.run("cluster", "certificates", f"--out={self.folder}", *self.names)
             files = {
                 "tls-certificate": "tls.crt", "tls-key": "tls.key",
                 "node-certificate": "node.crt", "node-key": "node.key", "node-ca": "ca.crt",
@@ -56,6 +59,8 @@ class Closing:
         trust = [f"--ca={self.authority}"] if self.authority else []
         self.run("access", "apply", str(file), f"--endpoint={endpoint}", *trust)
 
-    def run(self, *arguments: str) -> None:
+    def run(self, *arguments: str, limit_seconds: float = 120, java_options: Sequence[str] = ()) -> None:
         environment = {**os.environ, **OWNER, "BENCH_SECRET": "test"}
-        subprocess.run([*self.tern, *arguments], env=environment, stdout=subprocess.DEVNULL, check=True, timeout=120)
+        if java_options:
+            environment["JAVA_TOOL_OPTIONS"] = " ".join(java_options)
+        subprocess.run([*self.tern, *arguments], env=environment, stdout=subprocess.DEVNULL, check=True, timeout=limit_seconds)

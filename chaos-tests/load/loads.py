@@ -69,16 +69,18 @@ def running(command, **options):
 def generator(row, server, queue, duration, lead_in, *more):
     """Starts sqsload or clientload; of an option that is given again in `more`, that value counts."""
     if row.by_client:
-        program, urls = [java(), *GENERATOR_JVM, f"@{TARGET / 'clientload.args'}", "clientload.ClientLoad"], server.grpc
+        program, urls = [java(), *GENERATOR_JVM, *server.client_java_options, f"@{TARGET / 'clientload.args'}", "clientload.ClientLoad"], server.grpc
     else:
         program, urls = [str(TARGET / "sqsload")], server.urls
+    if row.keeps_queues():
+        queue = row.kept_as or "bench-kept"
     command = [
-        *program, *row.arguments, "--url", ",".join(urls), "--queue", "bench-kept" if row.keeps_queues() else queue,
+        *program, *row.arguments, "--url", ",".join(urls), "--queue", queue,
         "--pid", ",".join(map(str, server.pids())), "--duration", str(duration), "--warmup", str(lead_in), *more,
     ]  # fmt: skip
     if not row.by_client and not row.keeps_queues():
         command.append("--delete-after")
-    if row.is_prefilled():
+    if row.is_prefilled() and not row.keeps_queues():
         command += ["--prefill", str(int((duration + lead_in) * PREFILL_A_SECOND))]
     return running(command, stderr=subprocess.PIPE, env=server.client_environment())
 

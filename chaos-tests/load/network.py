@@ -25,3 +25,10 @@ def hosts_option(folder: Path, own: str, hosts: list[str]) -> str:
     others = " ".join(host for host in hosts if host != own)
     file.write_text(f"127.0.0.1 localhost {socket.gethostname()} {own}\n{RELAY_ADDRESS} {others}\n", encoding="utf-8")
     return f"-Djdk.net.hosts.file={file}"
+
+
+def client_hosts_option(folder: Path, hosts: list[str]) -> str:
+    """The same for a Java client, which learns the names from the nodes and reaches them without the relay."""
+    file = folder / "client.hosts"
+    file.write_text(f"127.0.0.1 localhost {socket.gethostname()} {' '.join(hosts)}\n", encoding="utf-8")
+    return f"-Djdk.net.hosts.file={file}"

@@ -68,12 +68,15 @@ class Node:
         self.log = LOGS / f"{name}.log"
         self.log.write_bytes(b"")
         self.cores = os.sched_getaffinity(0)
+        self.cgroup = None  # The process starts in this cgroup, if there is one.
         self.process = None
         self.compilers = None
 
     def prepare_child(self):
         end_with_parent()
         os.sched_setaffinity(0, self.cores)
+        if self.cgroup:
+            self.cgroup.add(os.getpid())
 
     def launch(self):
         with self.log.open("ab") as log:

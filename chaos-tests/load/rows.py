@@ -25,10 +25,11 @@ class Row:
     only_on: str = ""  # the name of a server
     seconds: int = 0  # replaces the length that the options give
     warmed_by: str = ""  # the row that takes its place in the warm-up
+    kept_as: str = ""  # the name of queues that stay for the next run
 
     def keeps_queues(self) -> bool:
         """The first calls to 100 new queues would decide the p99 of a short run."""
-        return self.name.startswith("production")
+        return bool(self.kept_as) or self.name.startswith("production")
 
     def is_publish(self):
         return self.arguments[0] == "publish"
@@ -57,7 +58,7 @@ class Row:
         if server.kind == "rabbitmq":
             return bool(self.perf_test)
         if self.by_client:
-            return server.kind == "tern" and not server.sidecars  # behind a relay, only nodes know the nodes' names
+            return server.kind == "tern" and not server.sidecars  # the certificates of the first release lack the nodes' names
         if server.kind == "moto":
             return self.is_publish() or self.arguments[0] == "send"
         return server.kind != "elasticmq" or not self.is_publish()

@@ -17,6 +17,7 @@ JAR = "broker-server/node/target/tern.jar"
 FIRST_RELEASE = os.environ.pop("TERN_FIRST_RELEASE", "")  # nodes would take it for a mistyped option
 HAND_OVER = re.compile(r"handed over partition=|transfer ended ")  # by a node that leaves; by the controller
 PROBE_MESSAGES = 20
+FOUNDERS = 3  # Further nodes join the cluster that these have formed.
 COUNTERS = {
     "commands": "tern_batcher_commands_total",
     "entries": "tern_batcher_entries_total",
@@ -32,10 +33,11 @@ def samples(metrics: str, series: str) -> list[float]:
 class Tern(Server):
     """A server that can be asked about its partitions."""
 
-    def __init__(self, admin_urls, recording, **server):
+    def __init__(self, admin_urls, recording, client_java_options, **server):
         super().__init__(**server)
         self.admin_urls = admin_urls
         self.recording = recording
+        self.client_java_options = client_java_options
 
     def start(self) -> None:
         """The report names the AOT cache, because serve.sh silently leaves out one that is older than the jars."""
@@ -138,20 +140,22 @@ def tern(
     for i in range(node_count):
         port = first_port + 5 * i
         cluster.append(
-            {"id": f"n{i + 1}", "zone": "zone-" + "abc"[i], "port": port}
+            {"id": f"n{i + 1}", "zone": "zone-" + "abc"[i % 3], "port": port}
             | {"admin": port + 1, "peer": port + 2, "raft": port + 3, "grpc": port + 4}
             | {"host": f"n{i + 1}.localhost" if delayed else "127.0.0.1"}
         )
     require_free(range(first_port, first_port + 5 * node_count))
-    closing = Closing([str(checkout / "deploy/local/tern")], data, tls) if closed else None
+    hosts = [member["host"] for member in cluster] if delayed else []
+    closing = Closing([str(checkout / "deploy/local/tern")], data, tls, () if first else hosts) if closed else None
     closing_options = closing.options() if closing else []
     nodes = []
     for member in cluster:
         health = f"http://127.0.0.1:{member['admin']}/health/ready"
-        command = tern_command(checkout, member, cluster, data, relaxed) + closing_options
+        known = cluster[:FOUNDERS] + ([] if member in cluster[:FOUNDERS] else [member])
+        command = tern_command(checkout, member, known, data, relaxed) + closing_options
         options = [os.environ.get("TERN_JAVA_OPTIONS", ""), java_options]
         if delayed:
-            options.append(network.hosts_option(data, member["host"], [each["host"] for each in cluster]))
+            options.append(network.hosts_option(data, member["host"], hosts))
         environment = {"PATH": f"{Path(java()).parent}:{os.environ['PATH']}", "TERN_JAVA_OPTIONS": " ".join(options)}
         nodes.append(Node(f"{name}-{member['id']}", command, environment, lambda url=health: answers(url)))
     replicas = "1 replica" if node_count == 1 else f"{node_count} replicas (a majority has it)"
@@ -162,7 +166,7 @@ def tern(
     urls = [f"{'https' if tls else 'http'}://127.0.0.1:{member['port']}" for member in cluster]
     grpc = [f"127.0.0.1:{member['grpc']}" for member in cluster]
     return Tern(
-        [f"http://127.0.0.1:{member['admin']}" for member in cluster], recording,
+        [f"http://127.0.0.1:{member['admin']}" for member in cluster], recording, [network.client_hosts_option(data, hosts)] if delayed else [],
         name=name, kind="tern", durability=durability + differences, sidecars=relays,
         nodes=nodes, urls=urls, grpc=grpc, closing=closing, folders=[data / member["id"] for member in cluster],
     )  # fmt: skip

@@ -20,7 +20,7 @@ import java.util.Map;
  *
  * <pre>
  * clientload.ClientLoad cycle --url HOST:GRPC_PORT,... --queue NAME --pid PID,... --messages N
- *     --duration SECONDS --warmup SECONDS
+ *     --duration SECONDS --warmup SECONDS [--rate MESSAGES_A_SECOND]
  * </pre>
  */
 public final class ClientLoad {
@@ -32,8 +32,9 @@ public final class ClientLoad {
     Map<String, String> options = options(arguments);
     List<Integer> pids =
         Arrays.stream(options.get("pid").split(",")).map(Integer::valueOf).toList();
-    MessageCycle.Shape shape =
-        new MessageCycle.Shape(1, 1, Integer.parseInt(options.get("messages")), BODY_BYTES, 0);
+    int messages = Integer.parseInt(options.get("messages"));
+    int perSecond = Integer.parseInt(options.getOrDefault("rate", "0"));
+    MessageCycle.Shape shape = new MessageCycle.Shape(1, 1, messages, BODY_BYTES, perSecond);
     TernClient.Builder builder =
         TernClient.builder().endpoints(options.get("url").split(",")).accessKey("test", "test");
     String authority = System.getenv("TERN_CA");
