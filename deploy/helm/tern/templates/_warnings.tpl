@@ -2,8 +2,10 @@
 {{- define "tern.warnings" -}}
 {{- $heap := include "tern.heap" . -}}
 {{- with (.Values.resources.limits).memory -}}
-{{- if lt (sub (include "tern.mebibytes" .) (include "tern.mebibytes" (print (upper $heap) "i"))) 1536 }}
-The memory limit {{ . }} is below the heap of {{ $heap }} plus 1.5 GiB, so nodes may be killed. Raise resources.limits.memory, or lower heap.
+{{- $heapMebibytes := include "tern.mebibytes" (print (upper $heap) "i") -}}
+{{- $beside := max 640 (min 1536 (div (mul $heapMebibytes 3) 2)) -}}
+{{- if lt (sub (include "tern.mebibytes" .) $heapMebibytes) $beside }}
+The memory limit {{ . }} is below the heap of {{ $heap }} plus {{ $beside }} MiB, so nodes may be killed. Raise resources.limits.memory, or lower heap.
 {{- end -}}
 {{- end -}}
 {{- if not (include "tern.seesCluster" .) -}}

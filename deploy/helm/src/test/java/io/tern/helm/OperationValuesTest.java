@@ -22,7 +22,9 @@ class OperationValuesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1Gi, 1g",
+    "512Mi, 179m",
+    "1Gi, 358m",
+    "2Gi, 1g",
     "3Gi, 1g",
     "3.5Gi, 1536m",
     "8Gi, 4096m",
@@ -34,7 +36,16 @@ class OperationValuesTest {
     String nodes =
         rendered("resources: {limits: {memory: " + limit + "}}").first("StatefulSet").toString();
     assertThat(nodes).contains("-Xmx" + heap + ",");
-    assertThat(nodes.contains("below the heap")).isEqualTo(limit.equals("1Gi"));
+    assertThat(nodes.contains("below the heap")).isEqualTo(limit.matches("512Mi|2Gi"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"small.yaml", "medium.yaml", "large.yaml"})
+  void theMeasuredSizesLeaveRoomBesideTheirHeap(String name) {
+    Path example = Chart.FOLDER.resolve("examples").resolve(name);
+    assertThat(Rendered.of(example).first("StatefulSet").toString())
+        .contains("-Xmx" + Chart.read(example).get("heap") + ",")
+        .doesNotContain("below the heap");
   }
 
   @ParameterizedTest
