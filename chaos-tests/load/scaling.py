@@ -6,7 +6,7 @@ import json
 import os
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from statistics import median
 
@@ -35,6 +35,10 @@ def first_nodes(whole: Tern, count: int) -> Tern:
     server = copy.copy(whole)
     server.nodes, server.urls, server.admin_urls = whole.nodes[:count], whole.urls[:count], whole.admin_urls[:count]
     return server
+
+
+def is_even(counts: Sequence[int]) -> bool:
+    return max(counts) - min(counts) <= 1
 
 
 def await_condition(condition: Callable[[], bool]) -> bool:
@@ -76,9 +80,11 @@ class Stage:
         return [(len(held), sum(each["role"] == "leader" for each in held)) for held in self.replicas()]
 
     def is_balanced(self) -> bool:
-        """A replica that is being moved exists twice, so the sum shows a move."""
+        """A replica that is being moved exists twice, so the sum shows a move. The controller may count the catalogue's leader too."""
         held, led = zip(*self.layout(), strict=True)
-        return sum(held) == FOUNDERS * sum(led) and max(held) - min(held) <= 1 and max(led) - min(led) <= 1
+        leaders = [leader["node"] for leader in self.server.leaders().values()]
+        with_catalogue = [leaders.count(node) for node in range(self.count)]
+        return sum(held) == FOUNDERS * sum(led) and is_even(held) and (is_even(led) or is_even(with_catalogue))
 
     def stays_balanced(self) -> bool:
         if not self.is_balanced():
@@ -98,7 +104,9 @@ class Stage:
         if not await_condition(lambda: sum(led for _, led in self.layout()) >= self.count):
             self.results.tell(f"Mind: after {LONGEST_WAIT_SECONDS} s there are still fewer partitions than nodes.")
         for node in range(self.count):
-            for queue in range(QUEUES_A_NODE):
+            for turn in range(QUEUES_A_NODE):
+                # All generators draw the same random queue numbers, so each node's numbers begin in another partition.
+                queue = (turn + node) % QUEUES_A_NODE
                 self.queue_urls.append(call(self.server, "CreateQueue", QueueName=f"{self.queue_name(node)}-{queue}")["QueueUrl"])
 
     def delete_queues(self) -> None:
@@ -180,21 +188,23 @@ class Stage:
         self.results.save("quota", nodes=self.count, rate=window.rate(), quota_used=used, host_busy_cores=busy, **failures)
         self.results.cells(
             repeat, f"{window.rate():.0f}", f"{min(used):.0%} to {max(used):.0%}", f"{window.a_second['compilers']:.2f}",
-            f"{busy:.2f}", *failures.values(),
+            f"{busy:.2f}", *failures.values(), " ".join(str(led) for _, led in self.layout()),
         )  # fmt: skip
 
     def measure(self, groups: dict[Node, cgroups.Cgroup]) -> None:
-        """The work is counted last, because the compilers go on under the quota."""
+        """The work is counted first, because a quota can cause elections that leave the leaders uneven."""
         self.create_queues()
         self.warm_up()
+        with self.results.attempt(f"work of {self.count} nodes"):
+            self.count_work()
         if groups:
             self.results.heading(
                 "run under the quota", "messages/s", "quota used", "compilers' cores", "machine's busy cores", "failed calls", "lost", "elections",
+                "partitions led by each node afterwards",
             )  # fmt: skip
             for repeat in range(1, self.plan.repeat + 1):
                 with self.results.attempt(f"quota on {self.count} nodes"):
                     self.measure_throughput(groups, repeat)
-        self.count_work()
 
 
 def summarize(stages: list[Stage], results: Results) -> None:
