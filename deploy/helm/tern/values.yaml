@@ -21,7 +21,6 @@ image:
 
 # The JVM heap size. For RocksDB, buffers and the Raft log, a node needs 1.5 times as much again, from 640 MiB to 1.5 GiB.
 # If it is empty, the heap is half of the memory limit or the limit minus 2 GiB, whichever is less, from 1g to 30g.
-# Below a limit of 2 GiB, it is 35 % of the limit.
 heap: ""
 resources:
   requests:

@@ -9,10 +9,9 @@
 {{ divf $bytes 1048576 (eq $unit "m" | ternary 1000 1) | int64 }}
 {{- end -}}
 
-{{/* The heap of a node, as -Xmx takes it. Below a limit of 2 GiB it is 35 % of the limit, as in the image. */}}
+{{/* The heap of a node, as -Xmx takes it. */}}
 {{- define "tern.heap" -}}
 {{- $limit := include "tern.mebibytes" (.Values.resources.limits).memory -}}
 {{- $derived := min (div $limit 2) (sub $limit 2048) 30720 -}}
-{{- $least := and (gt (int64 $limit) 0) (lt (int64 $limit) 2048) | ternary (printf "%dm" (div (mul $limit 35) 100)) "1g" -}}
-{{ .Values.heap | default (gt $derived 1024 | ternary (printf "%dm" $derived) $least) }}
+{{ .Values.heap | default (gt $derived 1024 | ternary (printf "%dm" $derived) "1g") }}
 {{- end -}}

@@ -32,7 +32,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +56,7 @@ class DividedRestoreTest {
       "--master-key=" + Base64.getEncoder().encodeToString(new byte[32]);
 
   @TempDir private Path folder = Path.of("");
-  private final Tern tern = new Tern(Map.of());
+  private final Tern tern = new Tern(Map.of("TERN_JAVA_OPTIONS", "-Xmx512m"));
   private final List<SmallDisk> disks = new ArrayList<>();
   private final List<Stored> records = new ArrayList<>();
 
@@ -68,7 +67,7 @@ class DividedRestoreTest {
     long untilMillis;
     List<String> expected;
     try (TernCluster cluster = TernCluster.prepare(spec(6));
- Closeable _ = mountDisks(cluster)) {
+        Closeable _ = mountDisks(cluster)) {
       restoreWithTheCommand(cluster, backup);
       assertDivided(cluster, PARTITIONS);
       growDisks();
@@ -89,7 +88,7 @@ class DividedRestoreTest {
     String until = Instant.ofEpochMilli(untilMillis).toString();
     assertThreeNodesAreTooFew(set, until);
     try (TernCluster cluster = TernCluster.prepare(spec(6));
- Closeable _ = mountDisks(cluster)) {
+        Closeable _ = mountDisks(cluster)) {
       restoreAtTheStart(
           cluster, Map.of("TERN_RESTORE_FROM", set.toString(), "TERN_RESTORE_UNTIL", until));
       assertDivided(cluster, GROWN_PARTITIONS);
@@ -230,9 +229,9 @@ class DividedRestoreTest {
       disks.add(disk.get());
     }
     return () -> {
- disks.forEach(SmallDisk::close);
- disks.clear();
-};
+      disks.forEach(SmallDisk::close);
+      disks.clear();
+    };
   }
 
   /** Half of so small a disk is the reserve, within which a node takes no new messages. */

@@ -22,8 +22,7 @@ class OperationValuesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "512Mi, 179m",
-    "1Gi, 358m",
+    "1Gi, 1g",
     "2Gi, 1g",
     "3Gi, 1g",
     "3.5Gi, 1536m",
@@ -36,7 +35,7 @@ class OperationValuesTest {
     String nodes =
         rendered("resources: {limits: {memory: " + limit + "}}").first("StatefulSet").toString();
     assertThat(nodes).contains("-Xmx" + heap + ",");
-    assertThat(nodes.contains("below the heap")).isEqualTo(limit.matches("512Mi|2Gi"));
+    assertThat(nodes.contains("below the heap")).isEqualTo(limit.matches("1Gi|2Gi"));
   }
 
   @ParameterizedTest

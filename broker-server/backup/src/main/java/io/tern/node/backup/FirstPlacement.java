@@ -1,5 +1,6 @@
 package io.tern.node.backup;
 
+import io.tern.node.config.HeapBudget;
 import io.tern.node.config.Member;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ClusterLimits;
@@ -77,19 +78,23 @@ final class FirstPlacement {
     return !isDivided() || holders(partition).stream().anyMatch(node -> node.id().equals(nodeId));
   }
 
-  /** Refuses so many data partitions if any founder would get more replicas than it can hold. */
-  void requireRoom(int dataPartitions) {
+  /**
+   * Refuses so many data partitions if any founder would get more replicas than it can hold.
+   *
+   * @param heap of the restoring process, which stands for that of every founder
+   */
+  void requireRoom(int dataPartitions, HeapBudget heap) {
     for (Member node : members) {
       long held =
           IntStream.rangeClosed(1, dataPartitions)
               .filter(number -> holds(node.id(), new PartitionId(number)))
               .count();
-      if (held > ClusterLimits.NODE_REPLICAS) {
+      if (held > heap.replicas()) {
         throw CommandFailure.refused(
-            ("too few nodes for the backup's %d data partitions: %s would hold %d, and a node can"
-                    + " hold %d; restore into empty data directories on more nodes, spread evenly"
-                    + " over the zones")
-                .formatted(dataPartitions, node.id(), held, ClusterLimits.NODE_REPLICAS));
+            ("too few nodes for the backup's %d data partitions: %s would hold %d, and this heap"
+                    + " allows %d; restore into empty data directories with a larger heap, or on"
+                    + " more nodes, spread evenly over the zones")
+                .formatted(dataPartitions, node.id(), held, heap.replicas()));
       }
     }
   }

@@ -9,6 +9,7 @@ import io.tern.disk.RocksSettings;
 import io.tern.disk.StorageFailure;
 import io.tern.disk.UnreadableBytes;
 import io.tern.node.cluster.BackupRecord;
+import io.tern.node.config.HeapBudget;
 import io.tern.node.config.Member;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.PrivateFolders;
@@ -127,7 +128,7 @@ final class Restore {
               founders,
               RestoredCheckpoint.replicas(catalogue, incoming.resolve("settings"), rocks),
               downloads.dataPartitions().stream().map(downloads::bytes).toList());
-      placement.requireRoom(downloads.dataPartitions().size());
+      placement.requireRoom(downloads.dataPartitions().size(), HeapBudget.ofThisNode());
       PointInTime.Start start =
           new PointInTime.Start(catalogue, downloads, id -> placement.holds(nodeId, id));
       downloads.expect(start.isOwn(), later != null);
@@ -136,7 +137,7 @@ final class Restore {
               ? download(start, manifest.getMarkMillis())
               : later.replay(data, incoming, start, rocks, progress);
       // The log may have added partitions.
-      placement.requireRoom(state.dataPartitions());
+      placement.requireRoom(state.dataPartitions(), HeapBudget.ofThisNode());
       Bytes keyring = makeReplicas(data, nodeId, state, placement, rocks);
       Folders.delete(incoming);
       result = new Result(state.checkpoints().size(), state.markMillis());

@@ -3,6 +3,7 @@ package io.tern.node.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tern.node.config.HeapBudget;
 import io.tern.node.config.Member;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.ClusterLimits;
@@ -82,10 +83,13 @@ class FirstPlacementTest {
   void tooFewNodesAreRefused() {
     int partitions = ClusterLimits.NODE_REPLICAS + 1;
     List<Long> sizes = Collections.nCopies(partitions, 1L);
-    new FirstPlacement(members("abcabc"), 3, sizes).requireRoom(partitions);
-    new FirstPlacement(List.of(), 3, sizes).requireRoom(partitions);
+    HeapBudget small = new HeapBudget(1L << 30);
+    new FirstPlacement(members("abc"), 3, sizes).requireRoom(partitions, new HeapBudget(2L << 30));
+    new FirstPlacement(members("abcabc"), 3, sizes).requireRoom(partitions, small);
+    new FirstPlacement(List.of(), 3, sizes).requireRoom(partitions, small);
     for (String zones : List.of("abc", "abcaaa")) {
-      assertThatThrownBy(() -> new FirstPlacement(members(zones), 3, sizes).requireRoom(partitions))
+      assertThatThrownBy(
+              () -> new FirstPlacement(members(zones), 3, sizes).requireRoom(partitions, small))
           .hasMessageContaining("too few nodes")
           .hasMessageContaining("would hold " + partitions);
     }

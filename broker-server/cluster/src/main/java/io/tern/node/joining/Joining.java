@@ -1,5 +1,6 @@
 package io.tern.node.joining;
 
+import io.tern.node.config.HeapBudget;
 import io.tern.node.config.Member;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.NodeFolder.Enrolment;
@@ -10,7 +11,6 @@ import io.tern.node.peers.PeerClient;
 import io.tern.proto.peer.ClusterIdentity;
 import io.tern.proto.peer.GreetAnswer;
 import io.tern.state.Bytes;
-import io.tern.state.limits.ClusterLimits;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -165,13 +165,14 @@ public final class Joining {
 
   private Enrolment founder(Map<String, String> disks) throws IOException {
     // Without a backup, each founder begins with all partitions.
-    if (config.dataPartitions() > ClusterLimits.NODE_REPLICAS) {
+    int most = HeapBudget.ofThisNode().replicas();
+    if (config.dataPartitions() > most) {
       throw new IOException(
           "a new cluster can have "
-              + ClusterLimits.NODE_REPLICAS
+              + most
               + " partitions at most, not "
               + config.dataPartitions()
-              + "; more can be added when there are more nodes");
+              + "; more need a larger heap, or can be added when there are more nodes");
     }
     return new Enrolment(config.nodeId(), disks, data.dataPartitions());
   }

@@ -1,5 +1,6 @@
 package io.tern.node.raft;
 
+import io.tern.node.cluster.NodeStatus;
 import static io.tern.node.raft.TestNode.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -49,7 +50,7 @@ class MemberRemovalTest {
       RaftNode raft = answering.raft();
       ReplicaOrders here =
           new ReplicaOrders(
-              answering.id, raft, raft::statuses, Runnable::run, raft.handovers()::transfer);
+              answering.id, raft, () -> new NodeStatus(raft.statuses(), null), Runnable::run, raft.handovers()::transfer);
       RemoteReplicas work =
           new RemoteReplicas(
               new PeerOrders(answering.id, here, nobody),
