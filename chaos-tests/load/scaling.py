@@ -80,11 +80,9 @@ class Stage:
         return [(len(held), sum(each["role"] == "leader" for each in held)) for held in self.replicas()]
 
     def is_balanced(self) -> bool:
-        """A replica that is being moved exists twice, so the sum shows a move. The controller may count the catalogue's leader too."""
+        """A replica that is being moved exists twice, so the sum shows a move."""
         held, led = zip(*self.layout(), strict=True)
-        leaders = [leader["node"] for leader in self.server.leaders().values()]
-        with_catalogue = [leaders.count(node) for node in range(self.count)]
-        return sum(held) == FOUNDERS * sum(led) and is_even(held) and (is_even(led) or is_even(with_catalogue))
+        return sum(held) == FOUNDERS * sum(led) and is_even(held) and is_even(led)
 
     def stays_balanced(self) -> bool:
         if not self.is_balanced():

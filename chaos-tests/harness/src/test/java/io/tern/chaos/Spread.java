@@ -57,15 +57,18 @@ public final class Spread {
     return wrong;
   }
 
-  /** Each partition has one leader, and no node has many more of them than another. */
+  /** Each partition has one leader, and no node leads many more data partitions than another. */
   public static List<String> ofLeaders(Collection<Holder> nodes, int partitions) {
     Map<String, Integer> led = new TreeMap<>();
+    List<Integer> ofData = new ArrayList<>();
     for (Holder node : nodes) {
-      led.put(node.nodeId(), (int) node.replicas().stream().filter(ReplicaState::leads).count());
+      List<ReplicaState> leading = node.replicas().stream().filter(ReplicaState::leads).toList();
+      led.put(node.nodeId(), leading.size());
+      ofData.add((int) leading.stream().filter(replica -> replica.partition() > 0).count());
     }
     // The catalogue has one too.
     int all = led.values().stream().mapToInt(Integer::intValue).sum();
-    return all != partitions + 1 || isUneven(led.values())
+    return all != partitions + 1 || isUneven(ofData)
         ? List.of("leaders by node: " + led)
         : List.of();
   }

@@ -71,7 +71,7 @@ public final class Saturation {
     List<TrafficSource> sources = traffic.getSourcesList();
     int mostPercent = sources.isEmpty() ? 0 : sources.getFirst().getPercent();
     if (sources.stream()
-        .anyMatch(each -> before.is(each) && 2 * each.getPercent() >= mostPercent)) {
+        .anyMatch(each -> before.is(each) && 5 * each.getPercent() >= 4 * mostPercent)) {
       return before;
     }
     return mostPercent < LoadLimits.NAMED_SOURCE_PERCENT ? Cause.MANY : named(sources.getFirst());

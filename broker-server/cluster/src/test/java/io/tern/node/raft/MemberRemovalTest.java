@@ -1,12 +1,12 @@
 package io.tern.node.raft;
 
-import io.tern.node.cluster.NodeStatus;
 import static io.tern.node.raft.TestNode.PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.cluster.CatalogueListeners;
+import io.tern.node.cluster.NodeStatus;
 import io.tern.node.cluster.PeerOrders;
 import io.tern.node.cluster.RemoteReplicas;
 import io.tern.node.cluster.ReplicaOrders;
@@ -50,7 +50,11 @@ class MemberRemovalTest {
       RaftNode raft = answering.raft();
       ReplicaOrders here =
           new ReplicaOrders(
-              answering.id, raft, () -> new NodeStatus(raft.statuses(), null), Runnable::run, raft.handovers()::transfer);
+              answering.id,
+              raft,
+              () -> new NodeStatus(raft.statuses(), null),
+              Runnable::run,
+              raft.handovers()::transfer);
       RemoteReplicas work =
           new RemoteReplicas(
               new PeerOrders(answering.id, here, nobody),

@@ -23,6 +23,8 @@ public final class LeaderPlan {
   private final ClusterView view;
   private final NodeWeights weights;
   private final TreeMap<PeerId, NodeDefinition> nodes = new TreeMap<>();
+
+  /** Data partitions only: leading the catalogue is little work, and must not replace one. */
   private final TreeMap<PeerId, Integer> led = new TreeMap<>();
 
   /** Of partitions that have a leader and somebody who may lead. */
@@ -67,7 +69,7 @@ public final class LeaderPlan {
     if (!best.isEmpty()) {
       mayLead.put(placement.partition(), best);
       best.forEach(peer -> led.putIfAbsent(peer, 0));
-      led.merge(leader, 1, Integer::sum);
+      led.merge(leader, placement.partition().isCatalogue() ? 0 : 1, Integer::sum);
       weights.count(placement.partition(), leader, 1);
     }
   }
@@ -93,17 +95,20 @@ public final class LeaderPlan {
       PeerId leader = leaders.get(partition);
       List<PeerId> able = mayLead.getOrDefault(partition, List.of());
       if (leader != null && !able.contains(leader)) {
-        return new Transfer(
-            partition,
-            leader,
-            able.stream()
-                .min(
-                    Comparator.comparingInt((PeerId peer) -> led.getOrDefault(peer, 0))
-                        .thenComparing(Comparator.naturalOrder()))
-                .orElseThrow());
+        return new Transfer(partition, leader, leadingFewest(partition));
       }
     }
     return null;
+  }
+
+  private PeerId leadingFewest(PartitionId partition) {
+    return mayLead.getOrDefault(partition, List.of()).stream()
+        .min(Comparator.comparingInt(this::leads).thenComparing(Comparator.naturalOrder()))
+        .orElseThrow();
+  }
+
+  private int leads(PeerId peer) {
+    return led.getOrDefault(peer, 0);
   }
 
   /** Partitions that are being moved are left alone: each transfer costs an election's wait. */
@@ -117,6 +122,7 @@ public final class LeaderPlan {
         free.put(placement.partition(), leader);
       }
     }
+    PeerId ofCatalogue = free.remove(PartitionId.CATALOGUE);
     EvenLoads.Link link =
         weights
             .best(
@@ -125,7 +131,16 @@ public final class LeaderPlan {
     if (link == null) {
       link = new EvenLoads(led, (from, to) -> carried(free, from, to)).next();
     }
-    return link == null ? null : new Transfer(link.partition(), link.from(), link.to());
+    if (link != null) {
+      return new Transfer(link.partition(), link.from(), link.to());
+    }
+    return ofCatalogue == null ? null : catalogueFrom(ofCatalogue);
+  }
+
+  /** The catalogue goes last, to a node that leads fewer data partitions. */
+  private @Nullable Transfer catalogueFrom(PeerId leader) {
+    PeerId best = leadingFewest(PartitionId.CATALOGUE);
+    return leads(best) < leads(leader) ? new Transfer(PartitionId.CATALOGUE, leader, best) : null;
   }
 
   private Stream<EvenLoads.Link> transfers(PartitionId partition, PeerId leader) {

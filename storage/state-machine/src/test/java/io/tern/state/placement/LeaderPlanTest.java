@@ -35,6 +35,17 @@ class LeaderPlanTest {
   }
 
   @Test
+  void theCatalogueDoesNotCountAsANodesDataPartition() {
+    PlannedCluster cluster = PlannedCluster.of(3, "a1", "b1", "c1");
+    allLedBy(cluster, "a1");
+    leaders.put(PartitionId.CATALOGUE, peer("b1"));
+    leaders.put(new PartitionId(3), peer("c1"));
+
+    assertThat(settle(cluster.view())).isOne();
+    assertThat(leaders.tailMap(new PartitionId(1)).values()).doesNotHaveDuplicates();
+  }
+
+  @Test
   void aPreferredZoneLeadsAllThatItCan() {
     PlannedCluster cluster = PlannedCluster.of(6, "a1", "b1", "c1");
     cluster.settings(new ClusterSettings(3, "b"));
@@ -99,9 +110,12 @@ class LeaderPlanTest {
     for (Placement placement : cluster.records.values()) {
       List<PeerId> replicas = placement.replicas();
       leaders.put(placement.partition(), replicas.get(random.nextInt(replicas.size())));
-      choices.add(replicas);
+      if (!placement.partition().isCatalogue()) {
+        choices.add(replicas);
+      }
     }
-    assertThat(settle(cluster.view())).isLessThanOrEqualTo(2 * choices.size());
+    assertThat(settle(cluster.view())).isLessThanOrEqualTo(2 * leaders.size());
+    leaders.remove(PartitionId.CATALOGUE);
     assertThat(unevenness(new ArrayList<>(leaders.values())))
         .isEqualTo(best(choices, new ArrayList<>()));
   }
