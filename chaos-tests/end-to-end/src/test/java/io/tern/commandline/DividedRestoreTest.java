@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.Message;
 
 /**
  * Six nodes restore more than any one of their disks holds: first with the command, and then that
@@ -199,11 +200,13 @@ class DividedRestoreTest {
       for (String queue : QUEUES) {
         String url = sqs.getQueueUrl(r -> r.queueName(queue)).queueUrl();
         Set<String> ids = new HashSet<>();
-        for (int batch = 0; batch < QUEUE_MEGABYTES; batch++) {
-          sqs.receiveMessage(r -> r.queueUrl(url).maxNumberOfMessages(10).visibilityTimeout(600))
-              .messages()
-              .forEach(message -> ids.add(message.messageId()));
-        }
+        List<Message> batch;
+        do {
+          batch =
+              sqs.receiveMessage(r -> r.queueUrl(url).maxNumberOfMessages(10).visibilityTimeout(600))
+                  .messages();
+          batch.forEach(message -> ids.add(message.messageId()));
+        } while (!batch.isEmpty());
         assertThat(ids).as(queue).hasSize(10 * QUEUE_MEGABYTES);
       }
       records.stream()

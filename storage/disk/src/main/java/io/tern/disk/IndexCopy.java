@@ -4,9 +4,10 @@ import io.tern.state.MachineImage;
 import io.tern.state.index.IndexRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksIterator;
 
 /**
  * Takes from a checkpoint only what a machine reads: the image and the rows of the index. A restore
@@ -30,7 +31,9 @@ public final class IndexCopy {
     var _ = LiveDirectory.prepare(scratch, checkpoint, 0);
     M made;
     try (Database database = Database.open(scratch, settings)) {
-      database.scan(Table.INDEX, (key, value) -> rows.put(bytes(key), bytes(value)));
+      if (database.has(Table.INDEX)) {
+ copy(database, rows, settings);
+}
       made =
           machine.apply(
               ImageReader.read(database)
@@ -44,9 +47,19 @@ public final class IndexCopy {
     return made;
   }
 
-  private static byte[] bytes(ByteBuffer buffer) {
-    byte[] bytes = new byte[buffer.remaining()];
-    buffer.get(bytes);
-    return bytes;
+  /** {@link Database#scan} shows only the beginning of keys as long as these. */
+  private static void copy(Database from, IndexRows to, RocksSettings settings) {
+    from.<@Nullable Void>use(
+        "copy the index",
+        open -> {
+          try (RocksIterator rows =
+              open.newIterator(from.family(Table.INDEX), settings.scanOptions())) {
+            for (rows.seekToFirst(); rows.isValid(); rows.next()) {
+              to.put(rows.key(), rows.value());
+            }
+            rows.status();
+          }
+          return null;
+        });
   }
 }
