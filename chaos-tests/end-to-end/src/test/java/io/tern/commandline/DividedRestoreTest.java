@@ -203,7 +203,8 @@ class DividedRestoreTest {
         List<Message> batch;
         do {
           batch =
-              sqs.receiveMessage(r -> r.queueUrl(url).maxNumberOfMessages(10).visibilityTimeout(600))
+              sqs.receiveMessage(
+                      r -> r.queueUrl(url).maxNumberOfMessages(10).visibilityTimeout(600))
                   .messages();
           batch.forEach(message -> ids.add(message.messageId()));
         } while (!batch.isEmpty());

@@ -32,8 +32,8 @@ public final class IndexCopy {
     M made;
     try (Database database = Database.open(scratch, settings)) {
       if (database.has(Table.INDEX)) {
- copy(database, rows, settings);
-}
+        copy(database, rows, settings);
+      }
       made =
           machine.apply(
               ImageReader.read(database)

@@ -22,8 +22,7 @@ class IndexCopyTest {
         PartitionStore original = PartitionStore.open(folder.resolve("original"), null, rocks);
         PartitionStore copy = PartitionStore.open(folder.resolve("copy"), null, rocks)) {
       keys.forEach(key -> original.index().put(key, key));
-      original.checkpoint(
-          checkpoint, new AppliedIndex(1, 1), PartitionMachine.empty().image());
+      original.checkpoint(checkpoint, new AppliedIndex(1, 1), PartitionMachine.empty().image());
       Class<? extends MachineImage> kind =
           IndexCopy.load(
               checkpoint, folder.resolve("scratch"), copy.index(), rocks, MachineImage::getClass);

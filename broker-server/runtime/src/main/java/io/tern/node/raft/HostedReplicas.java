@@ -1,6 +1,5 @@
 package io.tern.node.raft;
 
-import io.tern.node.config.HeapBudget;
 import io.tern.node.raft.log.VoteFile;
 import io.tern.node.raft.ratis.RatisHost;
 import io.tern.node.raft.ratis.RatisNames;
@@ -169,7 +168,7 @@ final class HostedReplicas {
       return;
     }
     LOG.info("Creating an empty replica of partition {} on this node", partition.number());
-    requireRoom(partition);
+    RaftSettings.requireRoom(replicas.keySet(), partition);
     marks(partition).set(Mark.JOINING, "");
     Path current = settings.logFolder(partition);
     Files.createDirectories(current);
@@ -250,20 +249,11 @@ final class HostedReplicas {
   void found(PartitionId partition, List<RaftPeer> members) throws IOException {
     if (!replicas.containsKey(partition)) {
       LOG.info("Creating a replica of the new partition {} on this node", partition.number());
-      requireRoom(partition);
+      RaftSettings.requireRoom(replicas.keySet(), partition);
       // Ratis notes them when somebody leads; until then a restart would know the founders only.
       marks(partition).set(Mark.FOUNDED, RatisNames.text(members));
       prepare(partition);
       openNew(partition, members);
-    }
-  }
-
-  /** The controller plans with the same number; this guards against an outdated plan. */
-  private void requireRoom(PartitionId partition) throws IOException {
-    int most = HeapBudget.ofThisNode().replicas();
-    if (!partition.isCatalogue()
-        && replicas.keySet().stream().filter(each -> !each.isCatalogue()).count() >= most) {
-      throw new IOException("The heap of this node allows no more than " + most + " replicas");
     }
   }
 

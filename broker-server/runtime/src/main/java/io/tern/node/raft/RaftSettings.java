@@ -1,10 +1,13 @@
 package io.tern.node.raft;
 
+import io.tern.node.config.HeapBudget;
 import io.tern.node.config.TernConfig;
 import io.tern.node.raft.ratis.RatisNames;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.Limits;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
 
 /**
  * What may be set about replication, checked at start. The configuration makes it, {@link RaftNode}
@@ -141,6 +144,14 @@ public record RaftSettings(
     check(
         Limits.ENTRY_BYTES + ENTRY_OVERHEAD_BYTES <= APPEND_BYTES,
         "Limits.ENTRY_BYTES, which Ratis must be able to append");
+  }
+
+  /** Refuses a replica beyond those that the heap allows, which an outdated plan could order. */
+  static void requireRoom(Set<PartitionId> held, PartitionId added) throws IOException {
+    int most = HeapBudget.ofThisNode().replicas();
+    if (!added.isCatalogue() && held.stream().filter(each -> !each.isCatalogue()).count() >= most) {
+      throw new IOException("The heap of this node allows no more than " + most + " replicas");
+    }
   }
 
   /** Only whole files are purged, so checkpoints less than 1 MiB apart get files of that size. */
