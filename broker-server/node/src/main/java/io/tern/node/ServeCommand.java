@@ -130,8 +130,8 @@ final class ServeCommand implements Callable<Integer> {
       names = "--partitions",
       defaultValue = "0",
       description =
-          "A fixed number of data partitions for a new cluster. With 0, a cluster has one for"
-              + " each node, at least 2, and adds more as it grows.")
+          "A fixed number of data partitions for a new cluster. With 0, a single node has 2, and a"
+              + " cluster at least 6 and one for each node.")
   private int partitions;
 
   @CommandLine.Option(
@@ -279,10 +279,7 @@ final class ServeCommand implements Callable<Integer> {
       require(
           snapshotLogBytes > 0,
           "--snapshot-log-bytes is " + snapshotLogBytes + "; it must be above 0");
-      int chosen =
-          partitions > 0
-              ? partitions
-              : Math.clamp(cluster.firstNodes(), 2, ClusterLimits.NODE_REPLICAS);
+      int chosen = partitions > 0 ? partitions : defaultPartitions(cluster.firstNodes());
       boolean isLoopback = AccessOptions.isLoopback(host);
       AccessConfig accessConfig = access.config(isLoopback || testMode.isOn());
       testMode.check(cluster, accessConfig);
@@ -348,5 +345,10 @@ final class ServeCommand implements Callable<Integer> {
   private CommandLine.ParameterException mistake(IllegalArgumentException mistake) {
     return new CommandLine.ParameterException(
         spec.commandLine(), String.valueOf(mistake.getMessage()), mistake);
+  }
+
+  /** Programs may rely on six: released versions let them spread a queue over so many. */
+  private static int defaultPartitions(int nodes) {
+    return nodes == 1 ? 2 : Math.clamp(nodes, 6, ClusterLimits.NODE_REPLICAS);
   }
 }

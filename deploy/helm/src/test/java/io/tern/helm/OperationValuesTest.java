@@ -69,6 +69,14 @@ class OperationValuesTest {
   }
 
   @Test
+  void allNodesShareARestore() throws IOException {
+    String values = "{replicas: 6, backup: {claim: old}%s}";
+    assertThat(rendered(values.formatted("")).objects().toString()).contains("{nodes=3}");
+    assertThat(rendered(values.formatted(", restore: {from: /backups/tern}")).objects().toString())
+        .contains("{nodes=6}");
+  }
+
+  @Test
   void nodesThatRestoreStartWithoutTheBucketsSecrets() throws IOException {
     Rendered release =
         rendered(
