@@ -11,11 +11,15 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Measures this node's room for replicas on a timer, so that an answer never waits for the disk.
  */
 public final class CapacityGauge {
+  private static final Logger LOG = LoggerFactory.getLogger(CapacityGauge.class);
+
   private final RaftNode raft;
   private final File disk;
   private volatile NodeCapacity last;
@@ -40,8 +44,7 @@ public final class CapacityGauge {
           replicaBytes.put(partition, reader.reading().filesBytes() + reader.segments().bytes());
         }
       } catch (StoreClosed | RaftFailure | IllegalArgumentException notOpen) {
-        // The other replicas of the partition report its size.
-        continue;
+        LOG.debug("a closed replica was not measured partition={}", partition.number(), notOpen);
       }
     }
     last = capacity(replicaBytes);
