@@ -2,6 +2,7 @@ package io.tern.state.placement;
 
 import io.tern.state.PartitionId;
 import io.tern.state.limits.LoadLimits;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ public final class LoadHistory {
   /** A partition becomes busy above this multiple of the mean load. */
   private static final double BUSY = 1.25;
 
+  /** A weight is the mean of so many measurements. */
+  private static final int RECENT_LOADS = 30;
+
   private final SortedMap<PartitionId, Track> tracks = new TreeMap<>();
 
   private static final class Track {
@@ -28,7 +32,7 @@ public final class LoadHistory {
     private int trend;
 
     private long trendSinceMillis;
-    private long loadSum;
+    private final long[] recent = new long[RECENT_LOADS];
     private long samples;
     private long calmAtMillis;
     private boolean isBusy;
@@ -39,20 +43,25 @@ public final class LoadHistory {
       calmAtMillis = nowMillis;
     }
 
-    void weigh(long load, long nowMillis) {
+    /** Returns whether the load has been outside the tolerance for long enough to count. */
+    boolean hasChanged(long load, long nowMillis) {
+      recent[(int) (samples++ % recent.length)] = load;
       int falling = load * TOLERANCE < weight ? -1 : 0;
       int now = weightOf(load) > weight * TOLERANCE ? 1 : falling;
       if (now != trend || now == 0) {
         trend = now;
         trendSinceMillis = nowMillis;
-        loadSum = 0;
-        samples = 0;
       }
-      loadSum += load;
-      samples++;
-      if (nowMillis - trendSinceMillis
-          >= (trend > 0 ? LoadLimits.RISE_MILLIS : LoadLimits.FALL_MILLIS)) {
-        weight = weightOf(loadSum / samples);
+      return nowMillis - trendSinceMillis
+          >= (trend > 0 ? LoadLimits.RISE_MILLIS : LoadLimits.FALL_MILLIS);
+    }
+
+    /** Takes the recent mean as the weight, except in what may be the pause of a recurring load. */
+    void reweigh(long nowMillis) {
+      long mean = Arrays.stream(recent).sum() / Math.min(samples, recent.length);
+      boolean hasFallen = trend < 0 && nowMillis - trendSinceMillis >= LoadLimits.FALL_MILLIS / 2;
+      if (2 * mean >= weight || hasFallen) {
+        weight = weightOf(mean);
         trend = 0;
       }
     }
@@ -69,14 +78,23 @@ public final class LoadHistory {
     }
   }
 
-  /** Takes the loads of the partitions that have a leader; the others keep their figures. */
+  /**
+   * Takes the loads of the partitions that have a leader; the others keep their figures. When one
+   * weight changes, all are renewed: weights from different times would make equal loads look
+   * unequal.
+   */
   public void measured(SortedMap<PartitionId, Long> loads, long nowMillis) {
     double mean = loads.values().stream().mapToLong(Long::longValue).average().orElse(0);
-    loads.forEach((partition, load) -> {
-      Track track = tracks.computeIfAbsent(partition, _ -> new Track(load, nowMillis));
-      track.weigh(load, nowMillis);
-      track.compare(load, mean, nowMillis);
-    });
+    boolean hasChanged = false;
+    for (Map.Entry<PartitionId, Long> each : loads.entrySet()) {
+      Track track =
+          tracks.computeIfAbsent(each.getKey(), _ -> new Track(each.getValue(), nowMillis));
+      hasChanged |= track.hasChanged(each.getValue(), nowMillis);
+      track.compare(each.getValue(), mean, nowMillis);
+    }
+    if (hasChanged) {
+      tracks.values().forEach(track -> track.reweigh(nowMillis));
+    }
   }
 
   /** The lasting load of each partition; 0 for a quiet one. */

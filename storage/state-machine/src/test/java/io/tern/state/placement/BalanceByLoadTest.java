@@ -6,6 +6,7 @@ import io.tern.property.Input;
 import io.tern.property.Property;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.PeerId;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -84,6 +85,24 @@ class BalanceByLoadTest {
     last(601, 0, 0);
     assertThat(history.weights()).containsEntry(FIRST, 0L);
     assertThat(history.busy()).isEmpty();
+  }
+
+  /** Equal loads pass the tolerance at different times, and that must move no replica. */
+  @Property(tries = 100)
+  void equalLoadsKeepEqualWeightsWhileTheyChange(Input in) {
+    Random random = new Random(in.seed());
+    LoadHistory changing = new LoadHistory();
+    double load = 1_000;
+    for (int second = 0; second < 3_000; second++) {
+      load *= second < 1_000 ? 1.002 : 0.999;
+      TreeMap<PartitionId, Long> measured = new TreeMap<>();
+      for (int number = 1; number <= 6; number++) {
+        measured.put(new PartitionId(number), (long) (load * random.nextDouble(0.95, 1.05)));
+      }
+      changing.measured(measured, second * 1_000L);
+      Collection<Long> weights = changing.weights().values();
+      assertThat(Collections.max(weights) / (double) Collections.min(weights)).isLessThan(1.15);
+    }
   }
 
   @Test
