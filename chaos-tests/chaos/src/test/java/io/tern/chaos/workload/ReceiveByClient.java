@@ -5,6 +5,7 @@ import io.tern.chaos.history.Call;
 import io.tern.chaos.history.Delivery;
 import io.tern.chaos.history.Operation;
 import io.tern.chaos.history.Outcome;
+import io.tern.chaos.history.Recorder;
 import io.tern.client.Consumer;
 import io.tern.client.ReceivedMessage;
 import io.tern.client.TernClientException;
@@ -32,6 +33,9 @@ final class ReceiveByClient implements Step {
   private Consumer consumer;
   private @Nullable Grants grants;
 
+  /** A poll reports a failure that may have ended the consumer at any time since then. */
+  private Recorder.@Nullable Begun lastWorking;
+
   ReceiveByClient(LoadQueue queue, Supplier<Consumer> opener) {
     this.queue = queue;
     this.opener = opener;
@@ -41,6 +45,9 @@ final class ReceiveByClient implements Step {
   @Override
   public void run(Client client) {
     Grants room = room(client);
+    Recorder.Begun polled = client.begin(JavaClientWorkload.NODE);
+    Recorder.Begun since = lastWorking == null ? polled : lastWorking;
+    lastWorking = polled;
     List<ReceivedMessage> messages;
     try {
       messages = consumer.poll(WAIT);
@@ -50,14 +57,13 @@ final class ReceiveByClient implements Step {
       }
       // A consumer ends when a node with a wrong clock rejects it, so the application opens
       // another.
-      client
-          .begin(JavaClientWorkload.NODE)
-          .notOk(
-              Outcome.FAIL,
-              ended.code(),
-              new Call.Receive(queue.name(), WINDOW, queue.fact().visibilitySeconds(), 0));
+      since.notOk(
+          Outcome.FAIL,
+          ended.code(),
+          new Call.Receive(queue.name(), WINDOW, queue.fact().visibilitySeconds(), 0));
       consumer.close();
       client.rest();
+      lastWorking = client.begin(JavaClientWorkload.NODE);
       consumer = opener.get();
       return;
     }
