@@ -36,10 +36,12 @@ public final class LoadHistory {
     private long samples;
     private long calmAtMillis;
     private boolean isBusy;
+    private boolean wasLoaded;
 
     /** The first load counts at once, or a new controller would undo the last one's balance. */
     Track(long load, long nowMillis) {
       weight = weightOf(load);
+      wasLoaded = weight > 0;
       calmAtMillis = nowMillis;
     }
 
@@ -57,11 +59,12 @@ public final class LoadHistory {
     }
 
     /** Takes the recent mean as the weight, except in what may be the pause of a recurring load. */
-    void reweigh(long nowMillis) {
+    void reweigh(long nowMillis, boolean ignoresPauses) {
       long mean = Arrays.stream(recent).sum() / Math.min(samples, recent.length);
       boolean hasFallen = trend < 0 && nowMillis - trendSinceMillis >= LoadLimits.FALL_MILLIS / 2;
-      if (2 * mean >= weight || hasFallen) {
+      if (2 * mean >= weight || hasFallen || ignoresPauses) {
         weight = weightOf(mean);
+        wasLoaded |= weight > 0;
         trend = 0;
       }
     }
@@ -86,14 +89,21 @@ public final class LoadHistory {
   public void measured(SortedMap<PartitionId, Long> loads, long nowMillis) {
     double mean = loads.values().stream().mapToLong(Long::longValue).average().orElse(0);
     boolean hasChanged = false;
+    // A partition that gets its first load may have taken it from the others.
+    boolean isNewlyLoaded = false;
     for (Map.Entry<PartitionId, Long> each : loads.entrySet()) {
       Track track =
           tracks.computeIfAbsent(each.getKey(), _ -> new Track(each.getValue(), nowMillis));
-      hasChanged |= track.hasChanged(each.getValue(), nowMillis);
+      if (track.hasChanged(each.getValue(), nowMillis)) {
+        hasChanged = true;
+        isNewlyLoaded |= !track.wasLoaded;
+      }
       track.compare(each.getValue(), mean, nowMillis);
     }
     if (hasChanged) {
-      tracks.values().forEach(track -> track.reweigh(nowMillis));
+      for (Track track : tracks.values()) {
+        track.reweigh(nowMillis, isNewlyLoaded);
+      }
     }
   }
 

@@ -106,6 +106,16 @@ class BalanceByLoadTest {
   }
 
   @Test
+  void aNewPartitionIsComparedWithThePresentLoadOfTheOthers() {
+    last(1, 900, 900, 0);
+    last(61, 400, 400, 400);
+    assertThat(history.weights().values()).containsOnly(400L);
+
+    last(61, 0, 400, 1_000);
+    assertThat(history.weights().values()).containsExactly(400L, 400L, 1_000L);
+  }
+
+  @Test
   void anEvenLoadMakesNoPartitionBusyAndHalfAlwaysStayOpen() {
     last(100, 900, 1_000, 1_100, 1_000);
     assertThat(history.busy()).isEmpty();
