@@ -99,6 +99,30 @@ class DividedRestoreTest {
     }
   }
 
+  @Test
+  void aNodeThatWasRestoredWithoutTheMemberListIsNamed() {
+    Path backup = folder.resolve("backup");
+    try (TernCluster one = TernCluster.start(spec(1).partitions(1))) {
+      new Tern(one.grpcTargets().getFirst()).run("cluster", "backup", backup.toString()).done();
+    }
+    try (TernCluster cluster = TernCluster.prepare(spec(4))) {
+      NodeProcess right = cluster.node(0);
+      NodeProcess odd = cluster.node(3);
+      restore(backup, right, cluster.dataOf(right), members(cluster.nodes())).done();
+      tern.run(
+              "cluster",
+              "restore",
+              backup.toString(),
+              "--data=" + cluster.dataOf(odd),
+              "--node-id=n4")
+          .done();
+      right.start();
+      odd.start();
+
+      awaitLine(right, "without this restore: n4; restore them again with --cluster, and keep");
+    }
+  }
+
   private Path backUpOneLargeNode() throws IOException {
     Path backup = folder.resolve("backup");
     try (TernCluster cluster = TernCluster.start(spec(1).partitions(PARTITIONS));

@@ -9,11 +9,14 @@ import io.tern.chaos.NodeProcess;
 import io.tern.chaos.SdkClient;
 import io.tern.chaos.SmallDisk;
 import io.tern.chaos.TernCluster;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** Real nodes report their heap and disk, and the cluster places and refuses by them. */
@@ -25,7 +28,7 @@ class NodeCapacityTest {
 
   @Test
   @Tag("smoke")
-  void aLargerHeapTakesMorePartitions() {
+  void aLargerHeapTakesMorePartitions(@TempDir Path folder) {
     try (TernCluster cluster =
         TernCluster.start(ClusterSpec.ofNodes("large-heap", 1).heap("1280m"))) {
       Tern tern = Tern.inProcess(cluster.grpcTargets().getFirst());
@@ -38,6 +41,18 @@ class NodeCapacityTest {
       assertThat(tern.run("cluster", "settings", "--partitions=19").done().out())
           .containsPattern("follow nodes +no");
       awaitPartitions(tern, 19);
+
+      String backup = folder.resolve("backup").toString();
+      new Tern(cluster.grpcTargets().getFirst()).run("cluster", "backup", backup).done();
+      new Tern(Map.of("TERN_JAVA_OPTIONS", "-Xmx2g"))
+          .run(
+              "cluster",
+              "restore",
+              backup,
+              "--data=" + folder.resolve("restored"),
+              "--node-id=n1",
+              "--cluster=" + cluster.node(0).address().member())
+          .done();
     }
   }
 
@@ -84,14 +99,29 @@ class NodeCapacityTest {
         large.awaitReady();
 
         disk.fill(40 * MEBIBYTE);
-
         await().atMost(PATIENCE).until(() -> holdsData(large) && !holdsData(small));
+        assertNotRemovedFor(small, large, disk, Tern.inProcess(cluster.grpcTargets().get(1)));
         assertThat(
                 sqs.getQueueAttributes(get -> get.queueUrl(queue).attributeNamesWithStrings("All"))
                     .attributesAsStrings())
             .containsEntry("ApproximateNumberOfMessages", "80");
       }
     }
+  }
+
+  /**
+   * The replica would fit into the small disk's reserve. Without an answer, its room is unknown.
+   */
+  private static void assertNotRemovedFor(
+      NodeProcess small, NodeProcess large, SmallDisk disk, Tern tern) {
+    String[] remove = {"cluster", "remove", large.address().nodeId(), "--no-wait"};
+    disk.fill(150 * MEBIBYTE);
+    assertThat(tern.run(remove).err()).contains("too little memory or disk space");
+    small.kill();
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> assertThat(tern.run(remove).err()).contains("need nodes that do not answer: n1"));
   }
 
   private static boolean holdsData(NodeProcess node) {

@@ -80,6 +80,13 @@ final class ClusterView {
     List<List<String>> pairs = new ArrayList<>();
     stalled()
         .forEach(node -> pairs.add(List.of("warning", node + " is stalled; its log says why")));
+    for (Node node : cluster.getNodesList()) {
+      if (node.getState() == NodeState.REMOVED && node.getReplicas() > 0) {
+        pairs.add(
+            List.of(
+                "warning", node.getId() + " is removed, but still holds replicas; keep its data"));
+      }
+    }
     for (String zone : cluster.getMajorityZonesList()) {
       pairs.add(
           List.of(

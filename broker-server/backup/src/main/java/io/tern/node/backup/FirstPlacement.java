@@ -92,7 +92,7 @@ final class FirstPlacement {
       if (held > heap.replicas()) {
         throw CommandFailure.refused(
             ("too few nodes for the backup's %d data partitions: %s would hold %d, and this heap"
-                    + " allows %d; restore into empty data directories with a larger heap, or on"
+                    + " allows %d; restore into empty data directories with a larger heap (-Xmx in TERN_JAVA_OPTIONS), or on"
                     + " more nodes, spread evenly over the zones")
                 .formatted(dataPartitions, node.id(), held, heap.replicas()));
       }
@@ -106,11 +106,18 @@ final class FirstPlacement {
     }
     List<List<String>> names =
         IntStream.rangeClosed(0, dataPartitions)
-            .mapToObj(number -> holders(new PartitionId(number)).stream().map(Member::id).toList())
+            .mapToObj(number ->
+                holders(new PartitionId(number)).stream().map(FirstPlacement::identity).toList())
             .toList();
     return ", divided among %d nodes as %s"
         .formatted(
             members.size(),
             UUID.nameUUIDFromBytes(names.toString().getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** The port for clients may be left out of a member list. */
+  private static String identity(Member node) {
+    return "%s/%s=%s:%d:%d"
+        .formatted(node.id(), node.zone(), node.host(), node.peerPort(), node.raftPort());
   }
 }

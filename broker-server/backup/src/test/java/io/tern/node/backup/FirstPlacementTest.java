@@ -69,6 +69,11 @@ class FirstPlacementTest {
         .isEqualTo(origin);
     assertThat(new FirstPlacement(members("abcaba"), 3, SIZES).origin(8)).isNotEqualTo(origin);
     assertThat(new FirstPlacement(members("abcabcd"), 3, SIZES).origin(8)).isNotEqualTo(origin);
+    List<Member> moved =
+        members("abcabc").stream()
+            .map(each -> new Member(each.id(), each.zone(), each.host(), each.peerPort(), 7))
+            .toList();
+    assertThat(new FirstPlacement(moved, 3, SIZES).origin(8)).isNotEqualTo(origin);
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import io.tern.disk.StoreClosed;
 import io.tern.node.config.HeapBudget;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.RaftNode;
+import io.tern.node.raft.disk.DiskReserve;
 import io.tern.state.PartitionId;
 import io.tern.state.placement.NodeCapacity;
 import java.io.File;
@@ -22,11 +23,13 @@ public final class CapacityGauge {
 
   private final RaftNode raft;
   private final File disk;
+  private final DiskReserve reserve;
   private volatile NodeCapacity last;
 
   public CapacityGauge(RaftNode raft, Path data) {
     this.raft = raft;
     this.disk = data.toFile();
+    this.reserve = new DiskReserve(data);
     this.last = capacity(new TreeMap<>());
   }
 
@@ -50,11 +53,11 @@ public final class CapacityGauge {
     last = capacity(replicaBytes);
   }
 
+  /** Replicas can use neither the node's reserve nor the blocks that the file system keeps. */
   private NodeCapacity capacity(SortedMap<PartitionId, Long> replicaBytes) {
+    long usedBytes = disk.getTotalSpace() - disk.getFreeSpace();
+    long freeBytes = Math.max(0, disk.getUsableSpace() - reserve.reserveBytes());
     return new NodeCapacity(
-        HeapBudget.ofThisNode().replicas(),
-        disk.getTotalSpace(),
-        disk.getUsableSpace(),
-        replicaBytes);
+        HeapBudget.ofThisNode().replicas(), usedBytes + freeBytes, freeBytes, replicaBytes);
   }
 }

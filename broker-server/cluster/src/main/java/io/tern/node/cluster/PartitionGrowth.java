@@ -39,7 +39,10 @@ final class PartitionGrowth {
       }
       case AUTOMATIC -> {
         int wanted = PlacementLimits.DEFAULT.automaticPartitions(view);
-        if (wanted > partitions) {
+        if (ports.lifecycle().choosesPartitions()) {
+          // A restored cluster has the choice of its backup.
+          ask(new AddPartitions(partitions, false));
+        } else if (wanted > partitions) {
           LOG.info("adding partitions for new nodes total={}", wanted);
           ask(new AddPartitions(wanted, true));
         }

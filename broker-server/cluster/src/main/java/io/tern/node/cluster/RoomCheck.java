@@ -26,6 +26,7 @@ import java.util.function.Supplier;
  * their capacity, and then asks the planner what would follow from the change.
  */
 record RoomCheck(Supplier<KnownCluster> cluster, ReplicaWork work) {
+  private static final NodeCapacity NO_ROOM = new NodeCapacity(0, 1, 0, new TreeMap<>());
 
   /** Further partitions would wait for more nodes, and new queues with them. */
   CompletableFuture<Void> forPartitions(int total) {
@@ -48,28 +49,47 @@ record RoomCheck(Supplier<KnownCluster> cluster, ReplicaWork work) {
   CompletableFuture<Void> forRemoval(NodeDefinition leaving) {
     return statuses()
         .thenAccept(statuses -> {
-          KnownCluster known = cluster.get();
-          List<NodeDefinition> after =
-              known.membership().nodes().stream()
-                  .map(node ->
-                      node.peer().equals(leaving.peer()) ? node.in(NodeState.REMOVED, 0) : node)
-                  .toList();
-          long stuck =
-              PlacementPlanner.withoutRoom(view(known, after, statuses), PlacementLimits.DEFAULT)
-                  .stream()
-                  .filter(
-                      partition -> known.membership().placement(partition).holds(leaving.peer()))
-                  .count();
-          if (stuck > 0 && statuses.containsKey(leaving.peer())) {
-            throw refused(
-                ("The other nodes have too little memory or disk space for %d of the replicas of \"%s\", which stays in the cluster."
-                        + " Add a node to the zone \"%s\" first, or enlarge the nodes there.")
-                    .formatted(stuck, leaving.name(), leaving.zone()));
+          if (statuses.containsKey(leaving.peer())) {
+            requireRoom(leaving, statuses);
           }
         });
   }
 
-  /** The answers of the nodes that answer within the deadline of a call. */
+  private void requireRoom(NodeDefinition leaving, Map<PeerId, NodeStatus> statuses) {
+    KnownCluster known = cluster.get();
+    List<NodeDefinition> after =
+        known.membership().nodes().stream()
+            .map(node -> node.peer().equals(leaving.peer()) ? node.in(NodeState.REMOVED, 0) : node)
+            .toList();
+    ClusterView view = view(known, after, statuses);
+    long stuck = withoutRoom(known, view, leaving);
+    if (stuck > 0) {
+      throw refused(
+          ("The other nodes have too little memory or disk space for %d of the replicas of \"%s\", which stays in the cluster."
+                  + " Add a node to the zone \"%s\" first, or enlarge the nodes there.")
+              .formatted(stuck, leaving.name(), leaving.zone()));
+    }
+    List<NodeDefinition> silent =
+        after.stream()
+            .filter(node -> !node.state().isGone() && !statuses.containsKey(node.peer()))
+            .toList();
+    silent.forEach(node -> view.capacities().put(node.peer(), NO_ROOM));
+    if (withoutRoom(known, view, leaving) > 0) {
+      throw refused(
+          "The replicas of \"%s\" need nodes that do not answer: %s. Start or remove those first."
+              .formatted(
+                  leaving.name(),
+                  String.join(", ", silent.stream().map(NodeDefinition::name).toList())));
+    }
+  }
+
+  private static long withoutRoom(KnownCluster known, ClusterView view, NodeDefinition leaving) {
+    return PlacementPlanner.withoutRoom(view, PlacementLimits.DEFAULT).stream()
+        .filter(partition -> known.membership().placement(partition).holds(leaving.peer()))
+        .count();
+  }
+
+  /** The answers of the nodes that answer one of three calls in time. */
   private CompletableFuture<Map<PeerId, NodeStatus>> statuses() {
     Map<PeerId, NodeStatus> statuses = new ConcurrentHashMap<>();
     return CompletableFuture.allOf(
@@ -77,12 +97,14 @@ record RoomCheck(Supplier<KnownCluster> cluster, ReplicaWork work) {
                 .filter(node -> !node.state().isGone())
                 .map(node ->
                     work.status(node.peer())
+                        .exceptionallyCompose(_ -> work.status(node.peer()))
+                        .exceptionallyCompose(_ -> work.status(node.peer()))
                         .thenAccept(status -> statuses.put(node.peer(), status)))
                 .toArray(CompletableFuture<?>[]::new))
         .handle((_, _) -> statuses);
   }
 
-  /** All nodes count as running, so that a short absence refuses nothing. */
+  /** All nodes count as running, and one without a status as having the default room. */
   private static ClusterView view(
       KnownCluster known, List<NodeDefinition> nodes, Map<PeerId, NodeStatus> statuses) {
     SortedMap<PeerId, Long> awayMillis = new TreeMap<>();

@@ -126,6 +126,6 @@ final class FirstData {
   }
 
   private static String text(String origin) {
-    return origin.isEmpty() ? "no --restore-from" : origin;
+    return origin.isEmpty() ? "no --restore-from and no restored data" : origin;
   }
 }

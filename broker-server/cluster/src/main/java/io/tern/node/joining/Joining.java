@@ -104,9 +104,7 @@ public final class Joining {
           return founder(founder.disks());
         }
         case JoiningVerdict.Newcomer _ when data.isDivided() ->
-            greetings.pause(
-                "other members belong to a cluster that began without this restore; restore all"
-                    + " nodes with --cluster, or empty this data directory to join them");
+            greetings.pause(withoutThisRestore(answers));
         case JoiningVerdict.Newcomer _ when data.hasRestored() ->
             throw new IOException(
                 "a cluster started without this node while it was restoring; start it again to join");
@@ -119,6 +117,18 @@ public final class Joining {
         case JoiningVerdict.Unknown unknown -> greetings.pause(unknown.reason());
       }
     }
+  }
+
+  /** The restored data is given up only for a cluster that a majority of the members has formed. */
+  private String withoutThisRestore(Map<String, GreetAnswer> answers) {
+    List<String> others =
+        answers.keySet().stream().filter(id -> answers.get(id).getBelongs()).sorted().toList();
+    return "these members belong to a cluster that began without this restore: %s; %s"
+        .formatted(
+            String.join(", ", others),
+            2 * others.size() > config.members().size()
+                ? "restore them with --cluster, or empty this data directory to join them"
+                : "restore them again with --cluster, and keep this node's data");
   }
 
   /** Empty, after a pause, if the node has to ask again. */

@@ -70,6 +70,16 @@ class PartitionGrowthTest {
         .isEqualTo(PartitionChoice.FIXED);
   }
 
+  /** A restored cluster has its backup's choice, and its operator gives the option afterwards. */
+  @Test
+  void theOptionStopsTheGrowthOfAClusterThatBeganWithoutIt() {
+    World world = started(0);
+
+    world.restartWithPartitionsOption();
+
+    assertThat(partitionsWith(world, "a2", "b2", "c2")).isEqualTo(3);
+  }
+
   private static World started(int partitions) {
     World world = new World(1, partitions, "a1", "b1", "c1");
     List.of("a1", "b1", "c1").forEach(node -> world.register(node, node));

@@ -45,7 +45,7 @@ final class World implements WallClock, CommandSender {
 
   final Set<String> unfit = new HashSet<>();
   long diskMillis;
-  private final boolean choosesPartitions;
+  private boolean choosesPartitions;
   final Random random;
   final Replicas replicas;
   final CatalogueMirror mirror = new CatalogueMirror(_ -> number -> new UUID(0, number));
@@ -94,6 +94,11 @@ final class World implements WallClock, CommandSender {
 
   static Member member(String name) {
     return new Member(name, name.substring(0, 1), name, 1, 2);
+  }
+
+  void restartWithPartitionsOption() {
+    choosesPartitions = true;
+    controller = begin();
   }
 
   private Controller begin() {

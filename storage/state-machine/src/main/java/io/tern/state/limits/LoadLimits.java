@@ -29,8 +29,11 @@ public final class LoadLimits {
   /** A disk is crowded above this share: replicas leave it, and new queues avoid it. */
   public static final double CROWDED_DISK = 0.7;
 
-  /** A replica leaves a crowded disk only if the fuller of the two disks gains this share. */
+  /** A replica leaves a crowded disk only for one that is then emptier by this share. */
   public static final double DISK_RELIEF = 0.03;
+
+  /** A replica that takes less than this share of a crowded disk is not worth moving. */
+  public static final double DISK_LEAST_GAIN = 0.002;
 
   /** Disks that differ by this share count as equally full. It is below {@link #DISK_RELIEF}. */
   public static final double DISK_TOLERANCE = 0.01;

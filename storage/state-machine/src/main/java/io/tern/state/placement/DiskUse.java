@@ -63,7 +63,7 @@ final class DiskUse {
   Optional<Link> relief(Stream<Link> possible) {
     return possible
         .filter(move -> isCrowded(move.from()))
-        .filter(move -> ratio(move.from()) - fullerAfter(move) >= LoadLimits.DISK_RELIEF)
+        .filter(this::relieves)
         .min(
             Comparator.comparingDouble((Link move) -> -ratio(move.from()))
                 .thenComparingDouble(this::fullerAfter));
@@ -85,6 +85,12 @@ final class DiskUse {
         .filter(each -> each.getValue() > limit)
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  private boolean relieves(Link move) {
+    double before = ratio(move.from());
+    return before - ratioWith(move.partition(), move.to()) >= LoadLimits.DISK_RELIEF
+        && before - ratio(move.from(), -bytes(move.partition())) >= LoadLimits.DISK_LEAST_GAIN;
   }
 
   private double fullerAfter(Link move) {

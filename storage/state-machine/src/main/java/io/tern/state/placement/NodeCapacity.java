@@ -8,8 +8,8 @@ import java.util.SortedMap;
  * not part of the replicated state.
  *
  * @param replicas the replicas of data partitions that its heap allows
- * @param diskBytes the size of its disk
- * @param freeBytes the usable space of its disk
+ * @param diskBytes the used and the free space of its disk
+ * @param freeBytes the space above the disk's reserve
  * @param replicaBytes the disk space of each replica that it holds
  */
 public record NodeCapacity(

@@ -7,11 +7,16 @@ import io.tern.property.Input;
 import io.tern.property.Property;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeState;
+import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
 import io.tern.state.limits.LoadLimits;
+import io.tern.state.placement.EvenLoads.Link;
 import java.util.List;
 import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +110,25 @@ class CapacityTest {
     assertThat(fullest(cluster)).isEqualTo(0.6);
     assertThat(PlacementPlanner.crowded(cluster.view(), LIMITS)).isEmpty();
     cluster.checkRest();
+  }
+
+  @Test
+  void manySmallPartitionsLeaveACrowdedDiskToo() {
+    PlannedCluster cluster = sixNodes(16);
+    cluster.records.keySet().stream().skip(1).forEach(each -> cluster.sizes.put(each, 10L));
+    give(cluster, "a1", 1_000, 17);
+    SortedMap<PeerId, NodeCapacity> capacities = new TreeMap<>(cluster.view().capacities());
+    capacities.compute(
+        peer("a1"), (_, room) -> new NodeCapacity(17, 1_000, 250, room.replicaBytes()));
+    DiskUse disks = new DiskUse(capacities);
+    PartitionId held = cluster.view().capacities().get(peer("a1")).replicaBytes().lastKey();
+    capacities
+        .get(peer("a1"))
+        .replicaBytes()
+        .keySet()
+        .forEach(each -> disks.count(each, peer("a1"), 1));
+
+    assertThat(disks.relief(Stream.of(new Link(held, peer("a1"), peer("a2"))))).isPresent();
   }
 
   /** Disks, loads and counts pull in different directions; the moves must end all the same. */

@@ -34,7 +34,7 @@ public final class DiskReserve {
   }
 
   /** Compactions and checkpoints need as much on a small disk as on a large one. */
-  private long reserveBytes() {
+  public long reserveBytes() {
     return Math.min(Limits.DISK_RESERVE_BYTES, disk.getTotalSpace() / 2);
   }
 
