@@ -18,7 +18,12 @@ import java.util.function.Function;
  * come back, or come from another queue. For {@link Load}.
  */
 final class Drain {
+  /** How long it may go on without getting a message. */
   static final long WITHIN_MILLIS = 60_000;
+
+  /** Ends a drain whose messages keep coming back. */
+  private static final long LONGEST_MILLIS = 5 * WITHIN_MILLIS;
+
   private static final long SLACK_MILLIS = 500;
   private static final int MESSAGES = 10;
 
@@ -26,6 +31,7 @@ final class Drain {
   private final List<Client> clients;
   private final Setup setup;
   private final long startedNanos = System.nanoTime();
+  private volatile long deliveredNanos = startedNanos;
 
   Drain(List<LoadQueue> queues, Function<String, Client> clients, Setup setup) {
     this.queues = List.copyOf(queues);
@@ -91,6 +97,7 @@ final class Drain {
       }
       any = true;
       if (!deliveries.isEmpty()) {
+        deliveredNanos = System.nanoTime();
         client.sqs().deleteBatch(queue, deliveries);
       }
     }
@@ -111,6 +118,8 @@ final class Drain {
   }
 
   private boolean late() {
-    return System.nanoTime() - startedNanos > TimeUnit.MILLISECONDS.toNanos(WITHIN_MILLIS);
+    long now = System.nanoTime();
+    return now - deliveredNanos > TimeUnit.MILLISECONDS.toNanos(WITHIN_MILLIS)
+        || now - startedNanos > TimeUnit.MILLISECONDS.toNanos(LONGEST_MILLIS);
   }
 }
