@@ -122,7 +122,11 @@ public final class Joining {
   /** The restored data is given up only for a cluster that a majority of the members has formed. */
   private String withoutThisRestore(Map<String, GreetAnswer> answers) {
     List<String> others =
-        answers.keySet().stream().filter(id -> answers.get(id).getBelongs()).sorted().toList();
+        answers.entrySet().stream()
+            .filter(each -> each.getValue().getBelongs())
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
     return "these members belong to a cluster that began without this restore: %s; %s"
         .formatted(
             String.join(", ", others),

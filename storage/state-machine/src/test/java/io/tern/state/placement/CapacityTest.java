@@ -12,6 +12,7 @@ import io.tern.state.catalogue.Placement;
 import io.tern.state.limits.LoadLimits;
 import io.tern.state.placement.EvenLoads.Link;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -121,9 +122,11 @@ class CapacityTest {
     capacities.compute(
         peer("a1"), (_, room) -> new NodeCapacity(17, 1_000, 250, room.replicaBytes()));
     DiskUse disks = new DiskUse(capacities);
-    PartitionId held = cluster.view().capacities().get(peer("a1")).replicaBytes().lastKey();
-    capacities
-        .get(peer("a1"))
+    PartitionId held =
+        Objects.requireNonNull(cluster.view().capacities().get(peer("a1")))
+            .replicaBytes()
+            .lastKey();
+    Objects.requireNonNull(capacities.get(peer("a1")))
         .replicaBytes()
         .keySet()
         .forEach(each -> disks.count(each, peer("a1"), 1));
