@@ -21,7 +21,9 @@ public final class HealthCheck {
   public static void main(String[] arguments) throws IOException {
     String moved = System.getenv("TERN_ADMIN_PORT");
     int port =
-        moved == null ? PortOptions.ADMIN_PORT : Integer.parseInt(moved.replaceAll("[\\s\"']", ""));
+        moved == null || moved.startsWith(PortOptions.OF_SERVICE)
+            ? PortOptions.ADMIN_PORT
+            : Integer.parseInt(moved.replaceAll("[\\s\"']", ""));
     String answer = ask(new Socket(), port);
     if (answer.startsWith("HTTP/1.1 400 ")) {
       // So says a port that takes TLS only.

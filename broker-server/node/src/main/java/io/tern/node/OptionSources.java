@@ -58,7 +58,7 @@ public final class OptionSources implements CommandLine.IDefaultValueProvider, O
     String key = key(option);
     // Empty is as good as not set: compose files hand on what they do not have.
     String fromEnvironment = bare(environment.getOrDefault(variable(key), ""));
-    if (!fromEnvironment.isEmpty()) {
+    if (!fromEnvironment.isEmpty() && !isOfService(variable(key))) {
       origins.put(option.longestName(), variable(key) + " in the environment");
       return fromEnvironment;
     }
@@ -99,6 +99,19 @@ public final class OptionSources implements CommandLine.IDefaultValueProvider, O
       }
     }
     return unknown;
+  }
+
+  /** The variables that Kubernetes has set under the name of an option. */
+  public List<String> ofServices(CommandLine.Model.CommandSpec command) {
+    return command.options().stream()
+        .map(option -> variable(key(option)))
+        .filter(this::isOfService)
+        .toList();
+  }
+
+  private boolean isOfService(String variable) {
+    return variable.endsWith("_PORT")
+        && environment.getOrDefault(variable, "").startsWith(PortOptions.OF_SERVICE);
   }
 
   private static String key(CommandLine.Model.OptionSpec option) {

@@ -17,6 +17,10 @@ import picocli.CommandLine;
 /** The options of {@code tern serve} that say at which ports it listens. */
 final class PortOptions {
   static final int ADMIN_PORT = 9325;
+
+  /** Begins the value that Kubernetes gives to NAME_PORT for each Service. */
+  public static final String OF_SERVICE = "tcp://";
+
   private static final int PORT = 9324;
   private static final int PEER_PORT = 9326;
   private static final int RAFT_PORT = 9327;

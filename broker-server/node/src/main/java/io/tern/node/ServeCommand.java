@@ -234,6 +234,10 @@ final class ServeCommand implements Callable<Integer> {
       for (String name : sources.unknown(spec)) {
         LOG.warn("{} in the environment is not an option of tern serve, and is ignored", name);
       }
+      for (String name : sources.ofServices(spec)) {
+        LOG.info(
+            "{} in the environment is the address of a Kubernetes Service, and is ignored", name);
+      }
     }
   }
 

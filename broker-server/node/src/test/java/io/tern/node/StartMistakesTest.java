@@ -140,8 +140,8 @@ class StartMistakesTest {
 
   @Test
   void theSourceIsTold() throws IOException {
-    assertThat(start(Map.of("TERN_PORT", "tcp://10.0.0.1:9324")).line())
-        .contains("'tcp://10.0.0.1:9324'")
+    assertThat(start(Map.of("TERN_PORT", "10.0.0.1:9324")).line())
+        .contains("'10.0.0.1:9324'")
         .endsWith("(--port is from TERN_PORT in the environment)");
     Path file = Files.writeString(folder.resolve("tern.properties"), "admin-port=x\n");
     assertThat(start(Map.of("TERN_CONFIG", file.toString())).line())
@@ -235,6 +235,20 @@ class StartMistakesTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Test
+  void theAddressOfAKubernetesServiceIsNotAPort() {
+    OptionSources sources =
+        new OptionSources(Map.of("TERN_PORT", "tcp://10.0.0.1:9324", "TERN_ADMIN_PORT", "9400"));
+    CommandLine serve =
+        new CommandLine(new ServeCommand(List.of())).setDefaultValueProvider(sources);
+
+    serve.setCaseInsensitiveEnumValuesAllowed(true).parseArgs();
+
+    assertThat(sources.origin("--port")).isEmpty();
+    assertThat(sources.origin("--admin-port")).startsWith("TERN_ADMIN_PORT");
+    assertThat(sources.ofServices(serve.getCommandSpec())).containsExactly("TERN_PORT");
   }
 
   private Told start(Map<String, String> environment, String... options) {
