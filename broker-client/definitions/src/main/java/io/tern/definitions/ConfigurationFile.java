@@ -139,7 +139,7 @@ public final class ConfigurationFile {
     if (hocon.filter(TemplateFile::matches).isPresent()) {
       return template(hocon.get(), options, List.of());
     }
-    if (hocon.filter(ElasticMqFile::matches).isPresent()) {
+    if (hocon.filter(document -> ElasticMqFile.matches(document, text)).isPresent()) {
       return complete(ElasticMqFile.read(hocon.get()));
     }
     if (yaml.isPresent() && GoawsFile.matches(yaml.get().root())) {
@@ -186,7 +186,8 @@ public final class ConfigurationFile {
             .orElse(plan);
   }
 
-  private static Optional<Source> complete(Plan plan) {
+  private static Optional<Source> complete(Plan ofAnotherServer) {
+    Plan plan = FeasiblePlan.of(ofAnotherServer);
     PlanChecks.check(plan);
     return Optional.of(_ -> plan);
   }

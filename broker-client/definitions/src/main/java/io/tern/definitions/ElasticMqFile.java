@@ -13,6 +13,20 @@ import java.util.TreeMap;
 final class ElasticMqFile {
   static final String FORMAT = "elasticmq";
 
+  /** A file may have only these, and no queues. */
+  private static final List<String> SERVER_SETTINGS =
+      List.of(
+          "node-address",
+          "generate-node-address",
+          "rest-sqs",
+          "rest-stats",
+          "queues-storage",
+          "messages-storage",
+          "auto-create-queues",
+          "aws",
+          "akka",
+          "pekko");
+
   private final PlanDraft draft = new PlanDraft();
 
   /** FIFO queues may be written without the end of their name, which is then added. */
@@ -20,9 +34,13 @@ final class ElasticMqFile {
 
   private ElasticMqFile() {}
 
-  static boolean matches(Element document) {
+  static boolean matches(Element document, String text) {
     Element.Content queues = document.get("queues").content();
-    return queues instanceof Element.Fields || queues instanceof Element.Unknown;
+    return queues instanceof Element.Fields
+        || queues instanceof Element.Unknown
+        || (!document.has("queues")
+            && (SERVER_SETTINGS.stream().anyMatch(document::has)
+                || text.contains("classpath(\"application.conf\")")));
   }
 
   /**
@@ -60,7 +78,12 @@ final class ElasticMqFile {
     seconds(queue.get("delay"), attributes, "DelaySeconds");
     seconds(queue.get("receiveMessageWait"), attributes, "ReceiveMessageWaitTimeSeconds");
     Element deduplication = queue.get("contentBasedDeduplication");
-    if (deduplication.isTrue()) {
+    if (deduplication.isTrue() && !name.endsWith(Plan.FIFO)) {
+      draft.skipped(
+          deduplication,
+          "contentBasedDeduplication of queue \"" + name + "\"",
+          "it is not a FIFO queue");
+    } else if (deduplication.isTrue()) {
       attributes.put("ContentBasedDeduplication", deduplication);
     }
     for (String copies : List.of("copyTo", "moveTo")) {

@@ -15,9 +15,6 @@ import java.util.Set;
 final class GoawsFile {
   static final String FORMAT = "goaws";
 
-  /** The cluster takes none that is smaller, and goaws does. */
-  private static final int LEAST_MESSAGE_BYTES = 1_024;
-
   private static final List<String> ATTRIBUTES =
       List.of(
           "VisibilityTimeout",
@@ -74,20 +71,10 @@ final class GoawsFile {
       // 0 means: not given.
       Element value = own.text().isEmpty() || own.number() == 0 ? defaults.get(attribute) : own;
       if (!value.text().isEmpty()) {
-        attributes.put(attribute, value.withText(checked(name, attribute, value.number())));
+        attributes.put(attribute, value.withText(Integer.toString(value.number())));
       }
     }
     draft.queue(queue, name, attributes, deadLetters(name, queue.get("RedrivePolicy")), Map.of());
-  }
-
-  private String checked(String queue, String attribute, int number) {
-    if (attribute.equals("MaximumMessageSize") && number < LEAST_MESSAGE_BYTES) {
-      draft.note(
-          "MaximumMessageSize of queue \"%s\" becomes %d, the least there is"
-              .formatted(queue, LEAST_MESSAGE_BYTES));
-      return Integer.toString(LEAST_MESSAGE_BYTES);
-    }
-    return Integer.toString(number);
   }
 
   private Optional<Plan.DeadLetters> deadLetters(String source, Element given) {

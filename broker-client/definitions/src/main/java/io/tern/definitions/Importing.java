@@ -153,8 +153,13 @@ public final class Importing {
     Set<String> topics = new HashSet<>(plan.topics().stream().map(Plan.Topic::name).toList());
     for (Plan.Queue queue : plan.queues()) {
       String target = queue.deadLetters().map(Plan.DeadLetters::queue).orElse(queue.name());
-      if (queues.add(target) && findQueue(target).isEmpty()) {
-        throw nowhere(Plan.Queue.redriveTitle(queue.name()), "dead-letter queue", target);
+      String policy = Plan.Queue.redriveTitle(queue.name());
+      if (queues.contains(target) || findQueue(target).isPresent()) {
+        queues.add(target);
+      } else if (plan.changesWhatExists()) {
+        throw nowhere(policy, "dead-letter queue", target);
+      } else {
+        skipping.skip(policy, "its dead-letter queue \"" + target + "\" does not exist");
       }
     }
     BiConsumer<String, Named> require =

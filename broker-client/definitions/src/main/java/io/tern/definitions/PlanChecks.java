@@ -19,17 +19,25 @@ final class PlanChecks {
   private static final Pattern TOPIC =
       Pattern.compile("[A-Za-z0-9_-]{1,256}|[A-Za-z0-9_-]{1,251}\\.fifo");
   private static final int MOST_RECEIVES = 1_000;
+  static final String MAX_RECEIVES = "maxReceiveCount";
   private static final int SHOWN = 10;
 
   private record Range(long least, long most) {}
 
   private static final Map<String, Range> NUMBERS =
       Map.of(
-          "VisibilityTimeout", new Range(0, 43_200),
-          "DelaySeconds", new Range(0, 900),
-          "ReceiveMessageWaitTimeSeconds", new Range(0, RpcLimits.POLL_SECONDS),
-          "MaximumMessageSize", new Range(1_024, RpcLimits.BODY_BYTES),
-          "MessageRetentionPeriod", new Range(60, 1_209_600));
+          MAX_RECEIVES,
+          new Range(1, MOST_RECEIVES),
+          "VisibilityTimeout",
+          new Range(0, 43_200),
+          "DelaySeconds",
+          new Range(0, 900),
+          "ReceiveMessageWaitTimeSeconds",
+          new Range(0, RpcLimits.POLL_SECONDS),
+          "MaximumMessageSize",
+          new Range(1_024, RpcLimits.BODY_BYTES),
+          "MessageRetentionPeriod",
+          new Range(60, 1_209_600));
 
   private final Plan plan;
   private final Set<String> titles = new HashSet<>();
@@ -141,6 +149,22 @@ final class PlanChecks {
   static boolean isInRange(String attribute, String value) {
     Range range = NUMBERS.get(attribute);
     return range == null || isWithin(range, value);
+  }
+
+  /** The value itself, unless it is a number that a queue cannot have. */
+  static String nearest(String attribute, String value) {
+    Range range = NUMBERS.get(attribute);
+    return range == null || !value.matches("-?\\d{1,18}")
+        ? value
+        : Long.toString(Math.clamp(Long.parseLong(value), range.least(), range.most()));
+  }
+
+  static boolean isQueueName(String name) {
+    return QUEUE.matcher(name).matches();
+  }
+
+  static boolean isTopicName(String name) {
+    return TOPIC.matcher(name).matches();
   }
 
   private static boolean isWithin(Range range, String value) {

@@ -2,6 +2,7 @@ package io.tern.definitions;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.definitions.Element.UnknownValue;
+import io.tern.definitions.setup.ScheduleSetup;
 import io.tern.definitions.setup.Setup;
 import io.tern.definitions.setup.StreamSettings;
 import java.util.ArrayList;
@@ -34,10 +35,26 @@ final class PlanDraft {
       texts.put("FifoQueue", "true");
     }
     texts.putAll(texts(attributes));
-    Plan.Queue queue = new Plan.Queue(name, texts, deadLetters, tags);
+    Plan.Queue queue = new Plan.Queue(name, texts, deadLetters, validTags(at, name, tags));
     queues.add(queue);
     places.put(queue.title(), at.place());
     attributes.forEach((key, value) -> places.put(key + " of " + queue.title(), value.place()));
+  }
+
+  /** Earlier releases stored any text in the tags that now set a limit. */
+  private Map<String, String> validTags(Element at, String queue, Map<String, String> tags) {
+    Map<String, String> valid = new LinkedHashMap<>(tags);
+    tags.forEach((key, value) -> {
+      if (key.matches("tern:max-(messages|bytes|wait-seconds)")
+          && !value.matches("[1-9][0-9]{0,17}")) {
+        valid.remove(key);
+        skipped(
+            at,
+            "the tag " + key + " of queue \"" + queue + "\"",
+            "it is not a positive whole number");
+      }
+    });
+    return valid;
   }
 
   /** The dead-letter queue of the queue of that name. */
@@ -108,6 +125,9 @@ final class PlanDraft {
   void setup(Element at, Setup setup) {
     setups.add(setup);
     places.put(setup.title(), at.place());
+    if (setup instanceof ScheduleSetup schedule) {
+      schedule.warning().ifPresent(warning -> note(at.place() + ": " + warning));
+    }
   }
 
   void note(String sentence) {

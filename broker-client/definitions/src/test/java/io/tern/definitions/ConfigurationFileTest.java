@@ -169,7 +169,8 @@ class ConfigurationFileTest {
                 Map.of("RawMessageDelivery", "true", "FilterPolicy", "{\"foo\":[\"bar\"]}")),
             new Plan.Subscription("t1", "", "https", "https://shop.example/hook", Map.of()));
     assertThat(plan.notes()).filteredOn(note -> note.contains("1024")).hasSize(3);
-    assertThat(plan.notes().getLast()).startsWith("https://shop.example/hook gets nothing before");
+    assertThat(plan.notes())
+        .anyMatch(note -> note.startsWith("https://shop.example/hook gets nothing before"));
   }
 
   @Test
@@ -274,20 +275,27 @@ class ConfigurationFileTest {
   }
 
   @Test
-  void whatTheClusterWouldRefuseIsFoundBeforeAnythingIsMade() {
+  void whatTheClusterWouldRefuseIsLeftOutOfAnotherServersFile() {
     String text =
         """
         queues {
           "ledger.fifo" { fifo = true, deadLettersQueue { name = ledger-dead, maxReceiveCount = 5 } }
-          ledger-dead { }
-          "r\u00fcckgaben" { delay = 16 minutes }
+          ledger-dead { delay = 16 minutes, contentBasedDeduplication = true, deadLettersQueue { name = ledger-dead, maxReceiveCount = 5 } }
+          "r\u00fcckgaben" { }
         }
         """;
-    assertThatThrownBy(() -> plan(text, "Local"))
-        .hasMessageContaining("\"ledger.fifo\" and its dead-letter queue \"ledger-dead\"")
-        .hasMessageContaining("\"r\u00fcckgaben\" is not a valid queue name")
-        .hasMessageContaining("DelaySeconds")
-        .hasMessageContaining("960");
+    Plan plan = plan(text, "Local");
+    assertThat(plan.queues()).hasSize(2).allMatch(queue -> queue.deadLetters().isEmpty());
+    assertThat(String.join("\n", plan.notes()))
+        .contains(
+            "must both be FIFO",
+            "would come back",
+            "not a FIFO queue",
+            "becomes 900",
+            "\"r\u00fcckgaben\" is left out");
+    assertThat(plan("include classpath(\"application.conf\")", "Local").queues()).isEmpty();
+    assertThat(plan("node-address { host = \"*\" }\nrest-sqs.bind-port = 9324", "Local").queues())
+        .isEmpty();
   }
 
   /** Ten lines that would be a thousand million entries, and one that contains itself. */
@@ -337,13 +345,13 @@ class ConfigurationFileTest {
   void aCircleOfDeadLetterQueuesIsRefused() {
     String text =
         """
-        queues {
-          a { deadLettersQueue { name = b, maxReceiveCount = 2 } }
-          b { deadLettersQueue { name = a, maxReceiveCount = 2 } }
-        }
+        format: tern
+        queues:
+          a: {deadLetters: {queue: b, maxReceives: 2}}
+          b: {deadLetters: {queue: a, maxReceives: 2}}
         """;
     assertThatThrownBy(() -> plan(text, "Local"))
-        .hasMessage("line 2: these queues are dead-letter queues of each other: a, b");
+        .hasMessage("line 3: these queues are dead-letter queues of each other: a, b");
   }
 
   private Plan plan(String text, String environment) {

@@ -113,7 +113,8 @@ public final class PutSchedule implements Callable<Integer> {
                 .setActionAfterCompletion(deletes ? "DELETE" : "NONE")
                 .setTarget(target)
                 .build(),
-            Unlisted.RESET);
+            Unlisted.RESET,
+            /* isOfFile= */ false);
     Replacement replacement =
         Replacement.apply(
             session,

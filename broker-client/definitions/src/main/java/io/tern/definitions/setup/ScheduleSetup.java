@@ -12,12 +12,18 @@ import io.tern.proto.scheduler.UpdateScheduleRequest;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.SameFields;
 import io.tern.support.rpc.Session;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A schedule, which may have {@link ShortArns} and needs neither a role nor a window. */
-public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted) implements Setup {
+/**
+ * A schedule, which may have {@link ShortArns} and needs neither a role nor a window.
+ *
+ * @param isOfFile whether it may have any time zone that an earlier release took
+ */
+public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted, boolean isOfFile)
+    implements Setup {
   /**
    * The API requires a role. One that does not exist leaves a schedule with its author's
    * permissions.
@@ -68,6 +74,16 @@ public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted) i
         .build();
   }
 
+  /** Empty for a time zone that is an IANA name. */
+  public Optional<String> warning() {
+    String zone = schedule.getScheduleExpressionTimezone();
+    return zone.isEmpty() || ZoneId.getAvailableZoneIds().contains(zone)
+        ? Optional.empty()
+        : Optional.of(
+            "the time zone %s of %s may not mean what you expect; use an IANA name such as Europe/Oslo"
+                .formatted(zone, title()));
+  }
+
   @Override
   public Kind kind() {
     return Kind.SCHEDULE;
@@ -95,11 +111,17 @@ public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted) i
         ShortArns.changed(DEFAULTS, arns::expanded).toBuilder().mergeFrom(listed.build()).build();
     Found found = existing.map(old -> Found.differing(!old.equals(wanted))).orElse(Found.NOTHING);
     if (found == Found.NOTHING && !dryRun) {
-      session.scheduler().createSchedule(wanted.toBuilder().setAllowsPastStart(true).build());
+      session
+          .scheduler()
+          .createSchedule(
+              wanted.toBuilder().setAllowsAnyZone(isOfFile).setAllowsPastStart(true).build());
     } else if (found == Found.DIFFERENT && !dryRun) {
       session
           .scheduler()
-          .updateSchedule(SameFields.copy(wanted, UpdateScheduleRequest.newBuilder()).build());
+          .updateSchedule(
+              SameFields.copy(wanted, UpdateScheduleRequest.newBuilder())
+                  .setAllowsAnyZone(isOfFile)
+                  .build());
     }
     return found;
   }

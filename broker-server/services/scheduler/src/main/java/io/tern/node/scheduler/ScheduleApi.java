@@ -26,10 +26,14 @@ import io.tern.state.FeatureLevel;
 import io.tern.state.Rejections;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The operations on single schedules. */
 record ScheduleApi(
     NodeContext node, Timers timers, Groups groups, ScheduleStore store, ScheduleChecks checks) {
+  private static final Logger LOG = LoggerFactory.getLogger(ScheduleApi.class);
+
   void addTo(OperationHandlers table) {
     table.add(
         "CreateSchedule",
@@ -73,8 +77,8 @@ record ScheduleApi(
             .setCreates(request instanceof CreateScheduleRequest)
             .setAllowsPastStart(
                 request instanceof CreateScheduleRequest create && create.getAllowsPastStart());
-    return caller
-        .bringHome(timers.upToDate())
+    return checkZone(caller, request, settings)
+        .thenCompose(_ -> caller.bringHome(timers.upToDate()))
         .thenCompose(_ -> {
           write
               .getScheduleBuilder()
@@ -88,6 +92,37 @@ record ScheduleApi(
           return write(caller, group, write);
         })
         .thenApply(_ -> settings.getArn());
+  }
+
+  /**
+   * A zone without an IANA name stays valid in a file, and in an update that leaves it as it is.
+   */
+  private CompletableFuture<Void> checkZone(
+      Caller caller, Message request, GetScheduleResult settings) {
+    String zone = settings.getScheduleExpressionTimezone();
+    if (ScheduleChecks.isIanaZone(zone)
+        || (request instanceof CreateScheduleRequest create && create.getAllowsAnyZone())
+        || (request instanceof UpdateScheduleRequest update && update.getAllowsAnyZone())) {
+      return CompletableFuture.completedFuture(null);
+    }
+    if (request instanceof CreateScheduleRequest) {
+      throw ScheduleChecks.invalidZone(zone);
+    }
+    return get(
+            caller,
+            GetScheduleRequest.newBuilder()
+                .setGroupName(settings.getGroupName())
+                .setName(settings.getName())
+                .build())
+        .thenAccept(stored -> {
+          if (!stored.getScheduleExpressionTimezone().equals(zone)) {
+            throw ScheduleChecks.invalidZone(zone);
+          }
+          LOG.warn(
+              "a schedule keeps a time zone without an IANA name schedule={} zone={}",
+              settings.getArn(),
+              zone);
+        });
   }
 
   /** An older node could not fire it. */

@@ -25,6 +25,7 @@ import io.tern.proto.timers.Route;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.support.rpc.SameFields;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.zone.ZoneRulesProvider;
@@ -80,11 +81,21 @@ record ScheduleChecks(NodeContext node, RequestAuthorizer authorizer) {
     return settings.build();
   }
 
+  /** Earlier releases took every zone that the JDK knows. */
   private static ZoneId zone(String name) {
-    require(
-        ZoneRulesProvider.getAvailableZoneIds().contains(name) || SHORT_ZONES.contains(name),
-        "Invalid timezone " + name + ".");
-    return ZoneId.of(name, ZoneId.SHORT_IDS);
+    try {
+      return ZoneId.of(name, ZoneId.SHORT_IDS);
+    } catch (DateTimeException unknown) {
+      throw invalidZone(name);
+    }
+  }
+
+  static boolean isIanaZone(String name) {
+    return ZoneRulesProvider.getAvailableZoneIds().contains(name) || SHORT_ZONES.contains(name);
+  }
+
+  static TernException invalidZone(String name) {
+    return SchedulerError.VALIDATION.with("Invalid timezone " + name + ".");
   }
 
   /** The mirror must be up to date. */
