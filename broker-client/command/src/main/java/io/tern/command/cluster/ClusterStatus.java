@@ -6,6 +6,7 @@ import io.tern.command.rpc.ClientOptions;
 import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.console.GetClusterMapRequest;
+import io.tern.support.Exit;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -23,6 +24,11 @@ import picocli.CommandLine;
 public final class ClusterStatus implements Callable<Integer> {
   private final Console console;
 
+  @CommandLine.Option(
+      names = "--check",
+      description = "Exits with 1 unless the cluster is healthy.")
+  private boolean checks;
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public ClusterStatus(Console console) {
@@ -31,13 +37,15 @@ public final class ClusterStatus implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return client.ask(
-        console,
-        session -> {
-          DescribeClusterResult cluster =
-              session.cluster().describeCluster(DescribeClusterRequest.getDefaultInstance());
-          return new ClusterView(cluster).status(withNames(BusiestPartitions.of(cluster), session));
-        });
+    return client.run(session -> {
+      session.warnOfSecrets(console.err());
+      DescribeClusterResult cluster =
+          session.cluster().describeCluster(DescribeClusterRequest.getDefaultInstance());
+      ClusterView view = new ClusterView(cluster);
+      view.status(withNames(BusiestPartitions.of(cluster), session))
+          .print(client.output(), console.out());
+      return (checks && !view.isHealthy() ? Exit.FAILED : Exit.DONE).code();
+    });
   }
 
   /** The names come from the statistics, which a cluster in trouble may be unable to collect. */

@@ -28,30 +28,29 @@ final class ClusterView {
 
   /** How the cluster is, in a few lines. */
   Answer status(BusiestPartitions busiest) {
-    List<Node> members = members();
-    long reachable = members.stream().filter(Node::getReachable).count();
-    long led = cluster.getPartitionsList().stream().filter(ClusterView::isLed).count();
-    List<Replica> replicas =
-        cluster.getPartitionsList().stream().flatMap(p -> p.getReplicasList().stream()).toList();
+    List<String> away = unreachable();
+    String names = away.isEmpty() ? "" : "; not responding: " + String.join(", ", away);
+    long nodes = members().size();
+    long reachable = nodes - away.size();
+    long led = cluster.getPartitionsList().stream().filter(this::serves).count();
+    List<Replica> replicas = replicas().toList();
     long healing = replicas.stream().filter(Replica::getHealing).count();
     long silent = replicas.stream().filter(replica -> !replica.hasApplied()).count();
     long queues = cluster.getPartitionsList().stream().mapToLong(Partition::getQueues).sum();
     long moves = cluster.getPartitionsList().stream().filter(Partition::hasMove).count();
-    long nodes = members.size();
     long partitions = cluster.getPartitionsCount();
-    boolean nodesAreWell = reachable == nodes && stalled().isEmpty();
-    boolean healthy = nodesAreWell && led == partitions && healing == 0 && silent == 0;
+    String trouble = led == partitions ? "degraded" : led == 0 ? "down" : "in part down";
     List<List<String>> pairs =
         new ArrayList<>(
             List.of(
-                List.of(
-                    "state", healthy ? "healthy" : led == partitions ? "degraded" : "in part down"),
-                List.of("nodes", reachable + " of " + nodes + " reachable"),
-                List.of("partitions", led + " of " + partitions + " have a leader"),
+                List.of("state", isHealthy() ? "healthy" : trouble),
+                List.of("nodes", reachable + " of " + nodes + " reachable" + names),
+                List.of("partitions", leaders(led)),
                 List.of(
                     "replicas",
-                    "%d, of which %d heal and %d do not answer"
-                        .formatted(replicas.size(), healing, silent)),
+                    replicas.size()
+                        + (healing == 0 ? "" : ", " + healing + " being repaired")
+                        + (silent == 0 ? "" : ", " + silent + " not responding")),
                 List.of("moves", moves + " partitions get or lose a replica"),
                 List.of("queues", Long.toString(queues)),
                 List.of("backup", newestBackup().orElse("none recorded")),
@@ -60,7 +59,7 @@ final class ClusterView {
     return new Answer(
         Stream.concat(Table.pairs(pairs).stream(), busiest.lines().stream()).toList(),
         upkeepFields()
-            .with("healthy", healthy)
+            .with("healthy", isHealthy())
             .with("nodes", nodes)
             .with("reachableNodes", reachable)
             .with("partitions", partitions)
@@ -74,6 +73,38 @@ final class ClusterView {
             .with("logic", cluster.getLogic())
             .with("nodeId", cluster.getNodeId())
             .with("version", cluster.getVersion()));
+  }
+
+  boolean isHealthy() {
+    return unreachable().isEmpty()
+        && stalled().isEmpty()
+        && cluster.getPartitionsList().stream().allMatch(this::serves)
+        && replicas().allMatch(replica -> replica.hasApplied() && !replica.getHealing());
+  }
+
+  /** As in the overview, the catalogue does not count as a partition. */
+  private String leaders(long led) {
+    boolean isCatalogueLed =
+        cluster.getPartitionsList().stream()
+            .anyMatch(each -> each.getNumber() == 0 && serves(each));
+    return "%d of %d have a leader%s"
+        .formatted(
+            led - (isCatalogueLed ? 1 : 0),
+            Math.max(0, cluster.getPartitionsCount() - 1),
+            isCatalogueLed ? "" : "; the catalogue has no leader");
+  }
+
+  /** Followers go on naming a leader that has fallen silent. */
+  private boolean serves(Partition partition) {
+    return isLed(partition) && !unreachable().contains(partition.getLeader());
+  }
+
+  private List<String> unreachable() {
+    return members().stream().filter(node -> !node.getReachable()).map(Node::getId).toList();
+  }
+
+  private Stream<Replica> replicas() {
+    return cluster.getPartitionsList().stream().flatMap(each -> each.getReplicasList().stream());
   }
 
   private List<List<String>> notices() {
@@ -122,6 +153,7 @@ final class ClusterView {
         .with("pendingLogic", cluster.getPendingLogic())
         .with("pendingFeatures", Value.texts(cluster.getPendingFeaturesList()))
         .with("majorityZones", Value.texts(cluster.getMajorityZonesList()))
+        .with("unreachableNodes", Value.texts(unreachable()))
         .with("stalledNodes", Value.texts(stalled()))
         .withIf(!id.isEmpty(), "clusterId", id)
         .withIf(newestBackup().isPresent(), "newestBackup", newestBackup().orElse(""));

@@ -91,11 +91,13 @@ public final class ReceiveMessages implements Callable<Integer> {
       ItemStream items =
           ItemStream.begin(
               client.output(), console.out(), Value.fields().with("queue", name), "messages");
+      boolean isEmpty = false;
       try {
         receive(session, url, most, items);
+        isEmpty = received == 0;
       } finally {
         items.end(
-            received == 0 ? List.of("no messages") : List.of(),
+            isEmpty ? List.of("no messages") : List.of(),
             Value.fields().with("received", received).with("deleted", delete));
       }
       return 0;
