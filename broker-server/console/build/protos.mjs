@@ -46,12 +46,12 @@ function declaration(type) {
   return `export type ${nameOf(type)} = {\n${members.join("")}};`;
 }
 
-/** See Shape in src/zeros.ts. */
-function shape(type) {
+/** See Shape in src/zeros.ts. A member that is not among the words of the sources needs no zero. */
+function shape(type, words) {
   const members = type.fieldsArray.flatMap((field) => {
     const zero = field.map ? {} : field.repeated ? [] : mayLack(field) ? null : zeroOf(field);
     if (isMessage(field.resolvedType)) return [[memberOf(field), [zero, nameOf(field.resolvedType)]]];
-    return zero === null ? [] : [[memberOf(field), [zero]]];
+    return zero === null || !words.has(memberOf(field)) ? [] : [[memberOf(field), [zero]]];
   });
   return members.length ? [`  ${nameOf(type)}: ${JSON.stringify(Object.fromEntries(members))},`] : [];
 }
@@ -90,10 +90,11 @@ export function writeTypes() {
     return `  ${key}: [${nameOf(resolvedRequestType)}, ${nameOf(resolvedResponseType)}];`;
   });
   const results = reachedFrom(called.map((method) => method.resolvedResponseType));
+  const words = new Set(sources.match(/\w+/g));
   const lines = [
     ...reachedFrom([...methods.map((method) => method.resolvedRequestType), ...results]).map(declaration),
     ...["export interface ProtoOperations {", ...operations, "}"],
-    ...["export const SHAPES = {", ...results.filter(isMessage).flatMap(shape), "} as const;"],
+    ...["export const SHAPES = {", ...results.filter(isMessage).flatMap((type) => shape(type, words)), "} as const;"],
   ];
   mkdirSync("target", { recursive: true });
   writeFileSync("target/protos.ts", `${lines.join("\n")}\n`);

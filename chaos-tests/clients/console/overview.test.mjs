@@ -1,5 +1,6 @@
 // One browser for all, in this order: the first case needs nodes without a queue.
 import "./first-screen.mjs";
+import "./incidents.mjs";
 import "./manual.mjs";
 import "./queues.mjs";
 import "./links.mjs";

@@ -1,5 +1,12 @@
 # The alerts of the PrometheusRule. The chart replaces NODES with the labels of this release's nodes.
-# Each alert has a runbook in docs/operations.md.
+# Each alert has a runbook in docs/operations.md. The most urgent come first, as in the overview.
+- alert: TernNoLeader
+  # If no node is running, there are no metrics.
+  expr: sum(tern_partitions_led{NODES}) < max(tern_partitions_defined{NODES}) or absent(tern_partitions_led{NODES})
+  for: 2m
+  labels: {severity: critical}
+  annotations:
+    summary: At least one partition has no leader, so its queues cannot accept or deliver messages.
 - alert: TernNodeAway
   # A pod without an address has no "up" series. The other nodes report it as unreachable, for five minutes.
   expr: >-
@@ -11,19 +18,148 @@
     summary: >-
       {{ with or $labels.pod $labels.instance }}Node {{ . }} is not responding.{{ else }}Number of
       unreachable nodes: {{ $value }}.{{ end }} If another node fails, queues may become unavailable.
-- alert: TernNoLeader
-  # If no node is running, there are no metrics.
-  expr: sum(tern_partitions_led{NODES}) < max(tern_partitions_defined{NODES}) or absent(tern_partitions_led{NODES})
-  for: 2m
+- alert: TernReplicasDiffer
+  expr: max(tern_replicas_differing{NODES}) > 0
   labels: {severity: critical}
   annotations:
-    summary: At least one partition has no leader, so its queues cannot accept or deliver messages.
+    summary: Replicas of a partition have applied the same log entries but hold different data.
+- alert: TernNodeStalled
+  expr: tern_node_stalled{NODES} > 0
+  for: 1m
+  labels: {severity: warning}
+  annotations:
+    summary: Node {{ or $labels.pod $labels.instance }} is stuck, unreachable or much slower than the others.
+- alert: TernReplicaStalled
+  expr: tern_replicas_stalled{NODES} > 0
+  labels: {severity: warning}
+  annotations:
+    summary: A replica on {{ or $labels.pod $labels.instance }} has stopped following its partition.
+- alert: TernSegmentDamaged
+  expr: sum without (partition) (tern_segment_damaged_files{NODES}) > 0
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: A file with records of a stream is damaged on {{ or $labels.pod $labels.instance }} and has not been repaired.
 - alert: TernRequestsRefused
   expr: sum(rate(tern_requests_seconds_count{NODES,error="ServiceUnavailable"}[2m])) > 0
   for: 2m
   labels: {severity: critical}
   annotations:
     summary: Requests have been failing with ServiceUnavailable for longer than a leader election takes.
+- alert: TernBacklogThrottled
+  expr: max by (reason, account, resource) (tern_backlog_throttled{NODES}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: New messages are throttled for the {{ $labels.resource }} of account {{ $labels.account }}.
+- alert: TernMessagesExpiring
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernMessagesExpiring"}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} is losing messages to its retention period, or soon will.
+- alert: TernMessagesExpired
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernMessagesExpired"}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} has lost messages to its retention period in the last hour.
+- alert: TernNotificationsLost
+  expr: >-
+    sum(increase(sns_number_of_notifications_dropped_total{NODES}[10m]))
+    + sum(increase(sns_number_of_notifications_failed_to_redrive_to_dlq_total{NODES}[10m]) or vector(0)) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: Notifications were lost, because they could not be delivered and no dead-letter queue accepted them.
+- alert: TernRecordsDiscarded
+  # A series may begin with a loss, which increase() does not see.
+  expr: >-
+    sum by (kind, account, connector) (increase(tern_connector_discarded_records_total{NODES}[10m])) > 0
+    or sum by (kind, account, connector) (tern_connector_discarded_records_total{NODES}
+    unless tern_connector_discarded_records_total{NODES} offset 10m) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: >-
+      The {{ reReplaceAll "_" " " $labels.kind }} {{ $labels.connector }} has lost
+      {{ if eq $labels.kind "schedule_group" }}occurrences{{ else if eq $labels.kind "rule" }}events{{ else if eq $labels.kind "alarm" }}notifications{{ else }}records{{ end }}.
+- alert: TernDestinationFailing
+  expr: max by (destination, cause) (sns_destination_failing{NODES}) > 0
+  for: 1m
+  labels: {severity: warning}
+  annotations:
+    summary: Notifications for {{ $labels.destination }} are waiting, because its calls fail with {{ $labels.cause }}.
+- alert: TernResourceFailing
+  expr: max by (type, resource) (tern_resource_failing{NODES}) > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: >-
+      Resource {{ $labels.resource }} is failing.
+      {{- if eq $labels.type "AWS::Scheduler::ScheduleGroup" }} "tern schedule list --failing" names its schedules.{{ end }}
+- alert: TernMappingFailing
+  expr: max by (region, account, mapping) (lambda_mapping_failing{NODES}) > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: Event source mapping {{ $labels.mapping }} keeps failing.
+- alert: TernLinkFailing
+  expr: max by (remote, link) (tern_link_failing{NODES}) > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: Link {{ $labels.link }} cannot move its messages. They wait in its source.
+- alert: TernFirehoseFailing
+  expr: max by (region, account, delivery_stream) (firehose_failing{NODES}) > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: Delivery stream {{ $labels.delivery_stream }} is failing. Its records wait, and are lost when they expire.
+- alert: TernDeadLetters
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernDeadLetters"}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} has new dead letters.
+- alert: TernGroupBlocked
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernGroupBlocked"}) > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} has a blocked message group. "tern overview" names the group and its message.
+- alert: TernPoisonMessage
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernPoisonMessage"}) > 0
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} has a message that keeps coming back. "tern overview" names it.
+- alert: TernInFlightLimit
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernInFlightLimit"}) > 0
+  for: 2m
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} is close to its limit of messages in flight, at which receives stop.
+- alert: TernNoConsumers
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernNoConsumers"}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} has waiting messages and no active consumers.
+- alert: TernConsumersBehind
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernConsumersBehind"}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} gets messages faster than its consumers delete them.
+- alert: TernMessagesOld
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernMessagesOld"}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} has messages that are older than half its retention period.
+- alert: TernDeadLetterQueueMissing
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernDeadLetterQueueMissing"}) > 0
+  for: 2m
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} uses a dead-letter queue that does not exist.
+- alert: TernRedriveFailed
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernRedriveFailed"}) > 0
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} has a failed redrive.
 - alert: TernFault
   # An operation's first failure creates its series, so increase() does not see it.
   expr: >-
@@ -33,24 +169,6 @@
   labels: {severity: warning}
   annotations:
     summary: "{{ $labels.operation }} failed because of an internal error in Tern."
-- alert: TernReplicasDiffer
-  expr: max(tern_replicas_differing{NODES}) > 0
-  labels: {severity: critical}
-  annotations:
-    summary: Replicas of a partition have applied the same log entries but hold different data.
-- alert: TernNotificationsLost
-  expr: >-
-    sum(increase(sns_number_of_notifications_dropped_total{NODES}[10m]))
-    + sum(increase(sns_number_of_notifications_failed_to_redrive_to_dlq_total{NODES}[10m]) or vector(0)) > 0
-  labels: {severity: warning}
-  annotations:
-    summary: Notifications were lost, because they could not be delivered and no dead-letter queue accepted them.
-- alert: TernDestinationFailing
-  expr: max by (destination, cause) (sns_destination_failing{NODES}) > 0
-  for: 1m
-  labels: {severity: warning}
-  annotations:
-    summary: Notifications for {{ $labels.destination }} are waiting, because its calls fail with {{ $labels.cause }}.
 - alert: TernWebhookRejects
   expr: sum by (account, webhook) (increase(tern_webhook_rejected_total{NODES}[10m])) > 0
   labels: {severity: warning}
@@ -85,23 +203,6 @@
   labels: {severity: warning}
   annotations:
     summary: Node {{ or $labels.pod $labels.instance }} cannot use the bucket of tiered storage. Old records may be unreadable, and new ones fill the disk quota.
-- alert: TernNodeStalled
-  expr: tern_node_stalled{NODES} > 0
-  for: 1m
-  labels: {severity: warning}
-  annotations:
-    summary: Node {{ or $labels.pod $labels.instance }} is stuck, unreachable or much slower than the others.
-- alert: TernReplicaStalled
-  expr: tern_replicas_stalled{NODES} > 0
-  labels: {severity: warning}
-  annotations:
-    summary: A replica on {{ or $labels.pod $labels.instance }} has stopped following its partition.
-- alert: TernSegmentDamaged
-  expr: sum without (partition) (tern_segment_damaged_files{NODES}) > 0
-  for: 10m
-  labels: {severity: warning}
-  annotations:
-    summary: A file with records of a stream is damaged on {{ or $labels.pod $labels.instance }} and has not been repaired.
 - alert: TernStreamReaderBehind
   expr: max by (region, account, stream) (kinesis_iterator_age_ratio{NODES}) > 0.8
   for: 5m
@@ -114,28 +215,12 @@
   labels: {severity: warning}
   annotations:
     summary: Application {{ $labels.application }} is behind by more than half the retention period of stream {{ $labels.stream }}.
-- alert: TernRecordsDiscarded
-  # A series may begin with a loss, which increase() does not see.
-  expr: >-
-    sum by (kind, account, connector) (increase(tern_connector_discarded_records_total{NODES}[10m])) > 0
-    or sum by (kind, account, connector) (tern_connector_discarded_records_total{NODES}
-    unless tern_connector_discarded_records_total{NODES} offset 10m) > 0
-  labels: {severity: warning}
-  annotations:
-    summary: >-
-      The {{ reReplaceAll "_" " " $labels.kind }} {{ $labels.connector }} has lost
-      {{ if eq $labels.kind "schedule_group" }}occurrences{{ else if eq $labels.kind "rule" }}events{{ else if eq $labels.kind "alarm" }}notifications{{ else }}records{{ end }}.
 - alert: TernConnectorBehind
   expr: max by (kind, account, connector) (tern_connector_retention_ratio{NODES}) > 0.5
   for: 1m
   labels: {severity: warning}
   annotations:
     summary: The {{ $labels.kind }} {{ $labels.connector }} is behind by more than half the retention period.
-- alert: TernBacklogThrottled
-  expr: max by (reason, account, resource) (tern_backlog_throttled{NODES}) > 0
-  labels: {severity: warning}
-  annotations:
-    summary: New messages are throttled for the {{ $labels.resource }} of account {{ $labels.account }}.
 - alert: TernPartitionSaturated
   expr: max by (partition, account, resource) (tern_partition_busy_ratio{NODES}) > 0.7
   for: 5m
@@ -144,26 +229,6 @@
     summary: >-
       Partition {{ $labels.partition }} is near its maximum throughput, mostly because of {{ $labels.resource }}.
       Use batches, spread a standard queue, or divide the traffic.
-- alert: TernResourceFailing
-  expr: max by (type, resource) (tern_resource_failing{NODES}) > 0
-  for: 5m
-  labels: {severity: warning}
-  annotations:
-    summary: >-
-      Resource {{ $labels.resource }} is failing.
-      {{- if eq $labels.type "AWS::Scheduler::ScheduleGroup" }} "tern schedule list --failing" names its schedules.{{ end }}
-- alert: TernMappingFailing
-  expr: max by (region, account, mapping) (lambda_mapping_failing{NODES}) > 0
-  for: 5m
-  labels: {severity: warning}
-  annotations:
-    summary: Event source mapping {{ $labels.mapping }} keeps failing.
-- alert: TernLinkFailing
-  expr: max by (remote, link) (tern_link_failing{NODES}) > 0
-  for: 5m
-  labels: {severity: warning}
-  annotations:
-    summary: Link {{ $labels.link }} cannot move its messages. They wait in its source.
 - alert: TernLinkLoop
   expr: max by (remote, link) (tern_link_looping{NODES}) > 0
   labels: {severity: warning}
@@ -175,12 +240,6 @@
   labels: {severity: warning}
   annotations:
     summary: A change of stream {{ $labels.stream }} is not finishing. Writes to shards that it replaces may fail.
-- alert: TernFirehoseFailing
-  expr: max by (region, account, delivery_stream) (firehose_failing{NODES}) > 0
-  for: 5m
-  labels: {severity: warning}
-  annotations:
-    summary: Delivery stream {{ $labels.delivery_stream }} is failing. Its records wait, and are lost when they expire.
 - alert: TernMemoryFillsUp
   expr: tern_index_bytes{NODES} / tern_index_limit_bytes{NODES} > 0.8
   for: 5m
@@ -198,12 +257,6 @@
   labels: {severity: warning}
   annotations:
     summary: Partition {{ $labels.partition }} keeps electing new leaders. Its queues pause during each election.
-- alert: TernOpen
-  expr: min(tern_access_mode{NODES}) < 2
-  for: 10m
-  labels: {severity: info}
-  annotations:
-    summary: The cluster does not require authentication. Anyone who can reach it has full access.
 - alert: TernMasterKeyUnusable
   expr: tern_master_key_usable{NODES} == 0
   for: 10m
@@ -240,3 +293,9 @@
   labels: {severity: warning}
   annotations:
     summary: One zone holds a majority of some partition's replicas, so its loss would stop queues.
+- alert: TernOpen
+  expr: min(tern_access_mode{NODES}) < 2
+  for: 10m
+  labels: {severity: info}
+  annotations:
+    summary: The cluster does not require authentication. Anyone who can reach it has full access.

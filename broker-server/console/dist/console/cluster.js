@@ -238,7 +238,7 @@ function Resources({ node }) {
       " of ",
       bytes(heapMaxBytes)
     ] }),
-    indexLimitBytes > 0 && a(Fact, { label: "Message index", children: a("span", { title: "Heap used to track queues, topics and other resources. At the limit, new ones are rejected.", children: indexBytes > MOST_INDEX * indexLimitBytes ? a(Status, { severity: "LOOK", children: index }) : index }) }),
+    indexLimitBytes > 0 && a(Fact, { label: "Resources", children: a("span", { title: "Heap used to track queues, topics and other resources. At the limit, new ones are rejected.", children: indexBytes > MOST_INDEX * indexLimitBytes ? a(Status, { severity: "LOOK", children: index }) : index }) }),
     a(Fact, { label: "CPU", children: [
       node.cpuPercent,
       " % of ",

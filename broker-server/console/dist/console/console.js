@@ -422,23 +422,23 @@ function useCell(source) {
 }
 
 var SHAPES = {
-  GetOverviewResult: { severity: ["WELL"], sentence: [""], conditions: [[], "Condition"], care: [[], "QueueFigures"], careTotal: [0], busiest: [[], "QueueFigures"], totals: [null, "Totals"], series: [null, "Series"], moves: [[], "RunningMove"], readMillis: [0], incomplete: [!1], problems: [[], "Place"], problemsTotal: [0], aboutFirstProblem: [!1] },
+  GetOverviewResult: { severity: ["WELL"], sentence: [""], conditions: [[], "Condition"], care: [[], "QueueFigures"], busiest: [[], "QueueFigures"], totals: [null, "Totals"], series: [null, "Series"], moves: [[], "RunningMove"], incomplete: [!1], problems: [[], "Place"], problemsTotal: [0], aboutFirstProblem: [!1], cause: [""] },
   GetClusterMapResult: { cluster: [null, "DescribeClusterResult"], nodes: [[], "NodeFigures"], encrypted: [!1], checks: [[], "ProductionCheck"] },
-  ListQueueFiguresResult: { queues: [[], "QueueFigures"], matching: [0], readMillis: [0] },
+  ListQueueFiguresResult: { queues: [[], "QueueFigures"], matching: [0] },
   GetSeriesResult: { queue: [null, "QueueFigures"], series: [null, "Series"], leaders: [[]], encrypted: [!1], clients: [[], "QueueClient"] },
   ListDeniedRequestsResult: { requests: [[], "DeniedRequest"] },
   BrowseMessagesResult: { messages: [[], "BrowsedMessage"], lookedAt: [0], total: [0], next: [0], parts: [0], incomplete: [!1] },
   TakeOutResult: { taken: [[]], skipped: [[], "SkippedMessage"] },
   ListTopicFiguresResult: { topics: [[], "TopicFigures"], matching: [0] },
-  ListSubscriptionFiguresResult: { topic: [null, "TopicFigures"], subscriptions: [[], "SubscriptionFigures"], series: [null, "TopicSeries"], rows: [0] },
+  ListSubscriptionFiguresResult: { topic: [null, "TopicFigures"], subscriptions: [[], "SubscriptionFigures"], series: [null, "TopicSeries"], rows: [0], failures: [[], "RecipientFailure"], endpoint: [""] },
   TestPublishResult: { verdicts: [[], "FilterVerdict"], subscriptions: [0], matching: [0] },
   FindEndpointResult: { endpointArn: [""], enabled: [!1], customUserData: [""] },
   TestPushResult: { accepted: [!1], status: [0], answer: [""] },
   GetTopologyResult: { places: [[], "Place"], links: [[], "Link"], cut: [!1] },
   ListStreamStatsResult: { streams: [[], "StreamStats"], matching: [0] },
-  GetStreamStatsResult: { stream: [null, "StreamStats"], shards: [[], "ShardStats"], readMillis: [0] },
+  GetStreamStatsResult: { stream: [null, "StreamStats"], shards: [[], "ShardStats"] },
   GetStreamLagResult: { applications: [[], "ApplicationLag"], omitted: [0], unavailableTables: [[]], streamArn: [""] },
-  ListResourcesResult: { resources: [[], "ResourceSummary"], matching: [0], types: [[], "DeclaredType"], otherRegions: [[]] },
+  ListResourcesResult: { resources: [[], "ResourceSummary"], matching: [0], types: [[], "DeclaredType"] },
   ListRoutesResult: { senders: [[], "ResourceSummary"], incomplete: [!1] },
   ChangeSettingsResult: { settings: [null, "ClusterSettings"] },
   DrainNodeResult: { handedOver: [0], kept: [0] },
@@ -473,60 +473,61 @@ var SHAPES = {
   CloudwatchGetMetricDataResult: { MetricDataResults: [[], "CloudwatchMetricDataResult"], Messages: [[], "CloudwatchMessageData"] },
   CloudwatchDescribeAlarmsResult: { CompositeAlarms: [[], "CloudwatchOmitted"], MetricAlarms: [[], "CloudwatchMetricAlarm"], LogAlarms: [[], "CloudwatchOmitted"] },
   CloudwatchDescribeAlarmHistoryResult: { AlarmHistoryItems: [[], "CloudwatchAlarmHistoryItem"] },
-  Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""], resourceArn: [""] },
+  Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""], resourceArn: [""], repeatedCause: [!1] },
   QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1] },
   Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1], resources: [{}] },
   Series: { firstMillis: [0], stepMillis: [0], visible: [[]], inFlight: [[]], oldestSeconds: [[]], sent: [[]], received: [[]], deleted: [[]], gaps: [[]] },
   RunningMove: { queue: [""], moved: [0], toMove: [0] },
-  Place: { arn: [""], kind: ["QUEUE"], name: [""], gone: [!1], severity: ["WELL"], note: [""], noun: [""] },
-  DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], logic: [0], settings: [null, "ClusterSettings"], backups: [null, "BackupStatus"], logReaders: [[], "LogReader"], pendingLogic: [0], pendingFeatures: [[]], majorityZones: [[]] },
-  NodeFigures: { id: [""], ready: [!1], reason: [""], version: [""], diskFreeBytes: [0], diskSizeBytes: [0], awaySinceMillis: [0], drainRefusal: [""], heapUsedBytes: [0], heapMaxBytes: [0], indexBytes: [0], indexLimitBytes: [0], cpuPercent: [0], processors: [0], uptimeSeconds: [0], connections: [0], httpPort: [0], tls: [!1], certificateExpiryMillis: [0], memoryBytes: [0], nodeTls: [!1], clockDifferenceMillis: [0] },
+  Place: { arn: [""], kind: ["QUEUE"], name: [""], gone: [!1], severity: ["WELL"], note: [""], noun: [""], alert: [""], advice: [""] },
+  DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], settings: [null, "ClusterSettings"], backups: [null, "BackupStatus"], logReaders: [[], "LogReader"], pendingLogic: [0], pendingFeatures: [[]] },
+  NodeFigures: { id: [""], ready: [!1], reason: [""], version: [""], diskFreeBytes: [0], diskSizeBytes: [0], awaySinceMillis: [0], drainRefusal: [""], heapUsedBytes: [0], heapMaxBytes: [0], indexBytes: [0], indexLimitBytes: [0], cpuPercent: [0], processors: [0], uptimeSeconds: [0], connections: [0], httpPort: [0], tls: [!1] },
   ProductionCheck: { name: [""], passed: [!1], detail: [""], fix: [""] },
   QueueClient: { consumer: [!1], principal: [""], accessKey: [""], address: [""], userAgent: [""], requests: [0], lastMillis: [0], node: [""] },
   DeniedRequest: { principal: [""], accessKey: [""], address: [""], action: [""], resource: [""], reason: [""], enforced: [!1], count: [0], lastMillis: [0], node: [""] },
-  BrowsedMessage: { peeked: [null, "PeekedMessage"], sizeBytes: [0], publishedId: [""], topicArn: [""] },
+  BrowsedMessage: { peeked: [null, "PeekedMessage"], sizeBytes: [0], topicArn: [""] },
   SkippedMessage: { number: [0], why: [""], tryAgain: [!1] },
-  TopicFigures: { name: [""], arn: [""], subscriptions: [0], unknown: [!1], published: [0], filteredOut: [0], lost: [0], failed: [0], unconfirmed: [0], denied: [!1] },
+  TopicFigures: { name: [""], arn: [""], subscriptions: [0], unknown: [!1], published: [0], filteredOut: [0], lost: [0], failed: [0], unconfirmed: [0], denied: [!1], lostFew: [!1] },
   SubscriptionFigures: { arn: [""], protocol: [""], endpoint: [""], filter: [""], raw: [!1], unconfirmed: [!1], queueGone: [!1], deadLetterQueue: [""], lastFailure: [""], lastFailureMillis: [0], nextTryMillis: [0], lastFailureDetail: [""], failing: [!1], deadLetterQueueGone: [!1], denied: [!1], subscribers: [0], broadcasts: [[], "BroadcastFigures"] },
   TopicSeries: { firstMillis: [0], stepMillis: [0], published: [[]], filteredOut: [[]], failed: [[]] },
+  RecipientFailure: { endpoint: [""], messageId: [""], failure: [""], detail: [""], failedMillis: [0], retrying: [!1] },
   FilterVerdict: { subscriptionArn: [""], protocol: [""], endpoint: [""], gets: [!1], why: [""], filter: [""], subscribers: [0] },
   Link: { from: [0], to: [0], kind: ["SUBSCRIPTION"], label: [""], subscriptionArn: [""], denied: [!1] },
   StreamStats: { name: [""], arn: [""], status: [""], onDemand: [!1], createdMillis: [0], denied: [!1], openShards: [0], retentionHours: [0], maxRecordKib: [0], consumers: [0] },
   ShardStats: { id: [""], parents: [[]], firstHashKey: [""], lastHashKey: [""], closedMillis: [0], partition: [0], lastRecordMillis: [0] },
   ApplicationLag: { name: [""], kind: ["KCL"], table: [""], uncertain: [!1], shards: [[], "ShardLag"] },
-  ResourceSummary: { type: [""], noun: [""], arn: [""], name: [""], source: [""], targets: [[]], failureTarget: [""], details: [{}], status: [null, "ConnectorStatus"], routes: [[], "ResourceRoute"], routesIncomplete: [!1], item: [""] },
+  ResourceSummary: { type: [""], noun: [""], arn: [""], name: [""], source: [""], targets: [[]], failureTarget: [""], details: [{}], status: [null, "ConnectorStatus"], routes: [[], "ResourceRoute"], item: [""] },
   DeclaredType: { type: [""], noun: [""], hasWork: [!1], mayList: [!1] },
-  ClusterSettings: { replicas: [0], leaderZone: [""], automaticPartitions: [!1] },
+  ClusterSettings: { replicas: [0], leaderZone: [""] },
   Declaration: { accounts: [[], "Account"], policies: [[], "Policy"], groups: [[], "Group"], users: [[], "User"], roles: [[], "Role"], providers: [[], "IdentityProvider"], keys: [[], "AccessKey"] },
   Remote: { name: [""], urls: [[]], region: [""], accessKeyId: [""], queueArns: [[]] },
   LinkStatus: { link: [null, "LinksLink"], state: ["UNKNOWN"], problem: [""], moved: [0], node: [""] },
   SnsPlatformApplication: { Attributes: [{}] },
-  KinesisChildShard: { ParentShards: [[]], HashKeyRange: [null, "KinesisHashKeyRange"] },
-  TracedCopy: { state: ["UNKNOWN"], location: [""], reason: [""], messageId: [""], subscriptionArn: [""], part: [0], number: [0], events: [[], "TraceEvent"], broadcast: [null, "BroadcastFigures"], senderArn: [""], targetId: [""], topicArn: [""] },
-  Recording: { arn: [""], startMillis: [0], endMillis: [0] },
+  KinesisChildShard: { HashKeyRange: [null, "KinesisHashKeyRange"] },
+  TracedCopy: { state: ["UNKNOWN"], location: [""], reason: [""], messageId: [""], subscriptionArn: [""], part: [0], number: [0], events: [[], "TraceEvent"], broadcast: [null, "BroadcastFigures"], senderArn: [""], topicArn: [""] },
+  Recording: { arn: [""], endMillis: [0] },
   SchedulerTarget: { DeadLetterConfig: [null, "SchedulerDeadLetterConfig"], EcsParameters: [null, "SchedulerUnsupported"], EventBridgeParameters: [null, "SchedulerEventBridgeParameters"], KinesisParameters: [null, "SchedulerKinesisParameters"], RetryPolicy: [null, "SchedulerRetryPolicy"], SageMakerPipelineParameters: [null, "SchedulerUnsupported"], SqsParameters: [null, "SchedulerSqsParameters"] },
   SchedulerOccurrences: { groupName: [""], name: [""], expression: [""], timeZone: [""], targetArn: [""], state: [""], nextMillis: [[]], failures: [[], "DeliveryFailure"] },
   EventsTarget: { InputTransformer: [null, "EventsInputTransformer"], KinesisParameters: [null, "EventsKinesisParameters"], RunCommandParameters: [null, "EventsUnsupported"], EcsParameters: [null, "EventsUnsupported"], BatchParameters: [null, "EventsUnsupported"], SqsParameters: [null, "EventsSqsParameters"], HttpParameters: [null, "EventsUnsupported"], RedshiftDataParameters: [null, "EventsUnsupported"], SageMakerPipelineParameters: [null, "EventsUnsupported"], DeadLetterConfig: [null, "EventsDeadLetterConfig"], RetryPolicy: [null, "EventsRetryPolicy"], AppSyncParameters: [null, "EventsUnsupported"] },
   EventsRuleMatch: { name: [""], arn: [""], reason: [""] },
   CloudwatchMetricDataResult: { Timestamps: [[]], Values: [[]] },
   CloudwatchMetricAlarm: { OKActions: [[]], AlarmActions: [[]], InsufficientDataActions: [[]], Dimensions: [[], "CloudwatchDimension"], Metrics: [[], "CloudwatchMetricDataQuery"], EvaluationWindow: [null, "CloudwatchEvaluationWindow"] },
-  CareReason: { rule: [""], severity: ["WELL"], text: [""] },
-  Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], knownLogic: [0], replicas: [0], stalled: [!1] },
+  CareReason: { rule: [""], severity: ["WELL"], text: [""], alert: [""], advice: [""], message: [0], part: [0], group: [""] },
+  Node: { id: [""], zone: [""], apiAddress: [""], peerAddress: [""], reachable: [!1], partitionsLed: [0], state: ["NODE_STATE_UNSPECIFIED"], replicas: [0] },
   Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"], traffic: [null, "PartitionTraffic"] },
-  BackupStatus: { newest: [null, "CompletedBackup"], maxAgeSeconds: [0], clusterId: [""] },
-  LogReader: { name: [""], cursor: [""], nextIndexes: [[]], markMillis: [0], behindMillis: [0], gapMillis: [0] },
+  BackupStatus: { newest: [null, "CompletedBackup"], maxAgeSeconds: [0] },
+  LogReader: { name: [""], cursor: [""], markMillis: [0], behindMillis: [0], gapMillis: [0] },
   PeekedMessage: { message: [null, "SqsMessage"], number: [0], state: ["STATE_UNSPECIFIED"], hiddenMillis: [0] },
   BroadcastFigures: { messageId: [""], publishedMillis: [0], delivered: [0], waiting: [0], failed: [0], retried: [0], filtered: [0], finished: [!1], paused: [!1] },
-  ShardLag: { shardId: [""], state: ["NO_POSITION"], checkpoint: [""], owner: [""], leaseCounter: [""] },
+  ShardLag: { shardId: [""], state: ["NO_POSITION"], owner: [""] },
   ConnectorStatus: { severity: ["WELL"], state: [""], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], totals: [{}], reason: [""], failures: [[], "DeliveryFailure"] },
   ResourceRoute: { source: [""], condition: [""], target: [""], deadLetterQueue: [""], schedules: [0] },
-  Account: { id: [""], name: [""], maxBytes: [0] },
+  Account: { id: [""], name: [""] },
   Policy: { account: [""], name: [""], document: [""] },
-  Group: { account: [""], name: [""], policies: [[]], inlinePolicies: [{}] },
-  User: { account: [""], name: [""], path: [""], groups: [[]], policies: [[]], boundary: [""], tags: [{}], service: [""], callsPerSecond: [0], bytesPerSecond: [0], id: [""], inlinePolicies: [{}] },
-  Role: { account: [""], name: [""], path: [""], trust: [""], policies: [[]], boundary: [""], longestSeconds: [0], revokedBefore: [0], id: [""], inlinePolicies: [{}] },
-  IdentityProvider: { name: [""], issuer: [""], audiences: [[]], keys: [""], ca: [""], keysFromKubernetes: [!1] },
-  AccessKey: { id: [""], account: [""], user: [""], secret: [""], disabled: [!1], made: [0], callsPerSecond: [0], bytesPerSecond: [0], lastUsed: [0] },
+  Group: { account: [""], name: [""], policies: [[]] },
+  User: { account: [""], name: [""], path: [""], groups: [[]], policies: [[]], boundary: [""], tags: [{}], service: [""], bytesPerSecond: [0], id: [""] },
+  Role: { account: [""], name: [""], path: [""], trust: [""], policies: [[]], boundary: [""], longestSeconds: [0], id: [""] },
+  IdentityProvider: { name: [""], issuer: [""], audiences: [[]], keys: [""] },
+  AccessKey: { id: [""], account: [""], user: [""], secret: [""], disabled: [!1], made: [0], bytesPerSecond: [0], lastUsed: [0] },
   LinksLink: { name: [""], kind: ["KIND_UNSPECIFIED"], queue: [""], remote: [""], remoteQueue: [""], paused: [!1] },
   TraceEvent: { millis: [0], state: ["UNKNOWN"], location: [""], reason: [""] },
   DeliveryFailure: { sender: [""], target: [""], reason: [""], outcome: ["RETRYING"], failedMillis: [0], dueMillis: [0], resolved: [!1] },
@@ -535,12 +536,11 @@ var SHAPES = {
   CloudwatchEvaluationWindow: { WallClockWindow: [null, "CloudwatchOmitted"], SlidingWindow: [null, "CloudwatchOmitted"] },
   Replica: { nodeId: [""], healing: [!1] },
   Move: { step: ["STEP_UNSPECIFIED"], adding: [""], removing: [""], percent: [0] },
-  PartitionTraffic: { commandsPerSecond: [0], bytesPerSecond: [0], load: [0], sources: [[], "TrafficSource"], busyPercent: [0] },
+  PartitionTraffic: { commandsPerSecond: [0], bytesPerSecond: [0], load: [0], sources: [[], "TrafficSource"] },
   CompletedBackup: { markMillis: [0], bytes: [0], verified: [!1] },
   SqsMessage: { Attributes: [{}], MessageAttributes: [{}, "SqsMessageAttributeValue"] },
   CloudwatchMetricStat: { Metric: [null, "CloudwatchMetric"] },
   TrafficSource: { kind: [""], id: [""], percent: [0], name: [""] },
-  SqsMessageAttributeValue: { StringListValues: [[]], BinaryListValues: [[]] },
   CloudwatchMetric: { Dimensions: [[], "CloudwatchDimension"] }
 };
 
@@ -686,7 +686,6 @@ var RING = "M8 1.75a6.25 6.25 0 1 0 0 12.5 6.25 6.25 0 0 0 0-12.5", PATHS = {
   check: "M3 8.5l3.5 3.5L13 4.5",
   up: "M4.5 10L8 6.5l3.5 3.5",
   down: "M4.5 6.5L8 10l3.5-3.5",
-  left: "M9.5 4.5L6 8l3.5 3.5",
   right: "M6.5 4.5L10 8l-3.5 3.5",
   arrow: "M2.5 8h11M9.5 4l4 4-4 4",
   more: "M3 7.75h.5v.5H3zM7.75 7.75h.5v.5h-.5zM12.5 7.75h.5v.5h-.5z",
@@ -2333,6 +2332,36 @@ function NoListing({ title }) {
   ] }) });
 }
 
+var messagesHref = (queue, reason) => queueHref(queue, "messages", { part: reason?.part, message: reason?.message }), messageReason = (reasons = []) => reasons.find(({ message }) => message > 0);
+function Group({ reason }) {
+  return reason?.group ? a3("p", { children: [
+    a3("span", { class: "muted", children: "Blocked group:" }),
+    " ",
+    a3("code", { children: a3(Text, { children: reason.group }) })
+  ] }) : null;
+}
+function Advice({ alert, advice, sinceMillis = 0 }) {
+  return advice ? a3($, { children: [
+    a3("p", { children: [
+      a3("span", { class: "muted", children: "What to do:" }),
+      " ",
+      a3(Text, { children: advice })
+    ] }),
+    alert && a3("p", { class: "hint", children: [
+      sinceMillis > 0 && a3($, { children: [
+        "Started ",
+        a3(Time, { millis: sinceMillis }),
+        " ·",
+        " "
+      ] }),
+      a3("a", { href: `manual/#/docs/operations?id=${alert.toLowerCase()}`, children: [
+        "Runbook for ",
+        alert
+      ] })
+    ] })
+  ] }) : null;
+}
+
 var known = (queue, figure) => queue.unknown ? void 0 : queue[figure], held = (queue) => queue.visible + queue.inFlight + queue.delayed;
 function Oldest({ queue, units }) {
   return a3(Count, { value: known(queue, "oldestSeconds"), format: (seconds) => held(queue) ? duration(seconds, units) : "–" });
@@ -2434,16 +2463,17 @@ function Why({ problem }) {
     a3(Status, { severity }),
     a3("div", { children: [
       a3("a", { class: "name", href: problemHref(problem), children: a3(Text, { children: name }) }),
-      a3("p", { class: "muted", children: sentence(note) })
+      a3("p", { class: "muted", children: sentence(note) }),
+      a3(Group, { reason: messageReason(problem.queue?.reasons) })
     ] })
   ] });
 }
 function Acts({ queue, onRedrive }) {
-  let may = useQueueRights(queue.name);
+  let may = useQueueRights(queue.name), stuck = messageReason(queue.reasons);
   return a3("div", { class: "row", children: [
     a3("span", { class: "row hide-narrow", children: [
       canRedrive(queue) && queue.visible > 0 && may("redrive") && a3(Button, { onClick: onRedrive, children: "Redrive" }),
-      may("look") && a3(Button, { href: queueHref(queue.name, "messages"), children: "View messages" })
+      may("look") && a3(Button, { href: messagesHref(queue.name, stuck), children: stuck ? "View message" : "View messages" })
     ] }),
     a3(Menu, { icon: "more", label: `Actions for ${queue.name}`, children: a3(MenuItem, { icon: "pause", onClick: () => quiet(queue), children: "Snooze for 1 day" }) })
   ] });
@@ -2514,26 +2544,27 @@ function Traffic({ overview }) {
   ] });
 }
 function Verdict({
-  overview: { severity, sentence: sentence2, conditions, totals, incomplete, problems, aboutFirstProblem }
+  overview: { severity, sentence: sentence2, conditions: all, totals, incomplete, problems, care, aboutFirstProblem }
 }) {
-  let told = conditions.find((each) => each.sentence === sentence2), resource = told && hrefOf(told), page = LOSS_PAGES[told?.name ?? ""] ?? "cluster", first = aboutFirstProblem && problems[0], names = [...new Set(conditions.map((condition) => condition.name))];
+  let conditions = all.filter((each) => !each.repeatedCause), told = conditions.find((each) => each.sentence === sentence2), resource = told && hrefOf(told), page = LOSS_PAGES[told?.name ?? ""] ?? "cluster", first = aboutFirstProblem ? problems[0] : void 0, stuck = first?.kind === "QUEUE" && messageReason(care.find(({ name }) => name === first.name)?.reasons), names = [...new Set(conditions.map((condition) => condition.name))];
   return a3("section", { class: `card overview-health ${TONES[severity]}`, "aria-label": "Health", children: [
     a3("div", { class: "verdict", children: [
       a3(Status, { severity }),
       a3("p", { children: a3(Text, { children: sentence2 }) }),
-      severity !== "WELL" && names.length === 0 && !incomplete && !!totals?.nodes && a3("span", { class: "hint", children: [
+      severity !== "WELL" && all.length === 0 && !incomplete && !!totals?.nodes && a3("span", { class: "hint", children: [
         a3(Status, { severity: "WELL" }),
         " The cluster itself is healthy"
       ] }),
-      first && a3(Button, { small: !0, href: problemHref(first), children: [
+      first && a3(Button, { small: !0, href: stuck ? messagesHref(first.name, stuck) : problemHref(first), children: [
         "View ",
-        first.noun || (first.kind === "QUEUE" ? "queue" : "topic")
+        stuck ? "message" : first.noun || (first.kind === "QUEUE" ? "queue" : "topic")
       ] }),
       !first && names.length > 0 && a3(Button, { small: !0, href: resource ?? `#/${page}`, children: [
         "View ",
         a3(Text, { children: resource ? endOf(told.resourceArn).name : page })
       ] })
     ] }),
+    first?.advice && a3("div", { class: "overview-trouble", children: a3(Advice, { alert: first.alert, advice: first.advice }) }),
     names.map((name) => a3(Trouble, { told: sentence2, alike: conditions.filter((condition) => condition.name === name) }, name))
   ] });
 }
@@ -2553,23 +2584,7 @@ function Trouble({ told, alike: [first, ...others] }) {
       others.flatMap((other, at) => [at > 0 && ", ", a3(Linked, { condition: other, text: other.about }, at)]),
       "."
     ] }),
-    a3("p", { children: [
-      a3("span", { class: "muted", children: "What to do:" }),
-      " ",
-      a3(Text, { children: first.advice })
-    ] }),
-    a3("p", { class: "hint", children: [
-      first.sinceMillis > 0 && a3($, { children: [
-        "Started ",
-        a3(Time, { millis: first.sinceMillis }),
-        " ·",
-        " "
-      ] }),
-      a3("a", { href: `manual/#/docs/operations?id=${first.name.toLowerCase()}`, children: [
-        "Runbook for ",
-        first.name
-      ] })
-    ] })
+    a3(Advice, { alert: first.name, advice: first.advice, sinceMillis: first.sinceMillis })
   ] }) : null;
 }
 function Share({ part, whole }) {
@@ -3160,15 +3175,7 @@ function Clients({ clients }) {
   ) });
 }
 
-var Readers = lazy(async () => (await import("./connectors.js")).Readers), ADVICE = {
-  retention: "Start or add consumers, or increase the message retention period in Settings.",
-  "dead-letters": "View the messages to find out why they failed, and fix the cause before you send them again.",
-  "no-receiver": "Check that its consumers are running.",
-  "falls-behind": "Add consumers, or make them faster.",
-  "in-flight": "Check that consumers delete each message after processing it.",
-  "dead-letter-queue-gone": "Recreate that queue, or choose another one in Settings.",
-  "move-failed": "Start the redrive again, with a different destination if necessary."
-}, NEIGHBOURS_SHOWN = 10;
+var Readers = lazy(async () => (await import("./connectors.js")).Readers), NEIGHBOURS_SHOWN = 10;
 function Now({
   queue,
   series,
@@ -3189,7 +3196,7 @@ function Now({
       Reason,
       {
         reason,
-        look: at === 0 && may("look") ? queueHref(queue.name, "messages") : void 0
+        look: (at === 0 || reason.message > 0) && may("look") ? messagesHref(queue.name, reason) : void 0
       },
       reason.rule
     )),
@@ -3219,10 +3226,11 @@ function Reason({ reason, look }) {
     Notice,
     {
       tone: TONES[reason.severity],
-      actions: look && a3(Button, { small: !0, href: look, children: "View messages" }),
+      actions: look && a3(Button, { small: !0, href: look, children: reason.message ? "View message" : "View messages" }),
       children: [
         a3("strong", { children: sentence(reason.text) }),
-        a3("p", { children: ADVICE[reason.rule] })
+        a3(Group, { reason }),
+        a3("p", { children: a3(Text, { children: reason.advice }) })
       ]
     }
   );
@@ -3436,6 +3444,8 @@ var KINDS = [
 ], PROBLEMS = {
   retention: "messages expiring",
   "dead-letters": "has dead letters",
+  "poison-message": "poison message",
+  "group-blocked": "group blocked",
   "move-failed": "redrive failed",
   "no-receiver": "no consumers",
   "falls-behind": "falling behind",

@@ -12,6 +12,7 @@ import {
   Badge,
   Button,
   Card,
+  Checkbox,
   Choice,
   CopyButton,
   Count,
@@ -231,7 +232,7 @@ function State({ row }) {
   }
 }
 
-var DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog }, AS_NEW = "Moved messages get a new message ID, and their receive count is reset. In-flight messages are skipped.", SUBSCRIPTION = "the subscription", TARGET = "the failed target", isQueue = (source) => source !== SUBSCRIPTION && source !== TARGET, sourcesOf = ({ rows, forSubscriptions }) => rows.map(({ message }) => {
+var DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog }, AS_NEW = "Moved messages get a new message ID, and their receive count is reset.", SUBSCRIPTION = "the subscription", TARGET = "the failed target", isQueue = (source) => source !== SUBSCRIPTION && source !== TARGET, sourcesOf = ({ rows, forSubscriptions }) => rows.map(({ message }) => {
   let { DeadLetterQueueSourceArn = "", SenderId } = message.Attributes;
   return DeadLetterQueueSourceArn || !forSubscriptions ? nameOf(DeadLetterQueueSourceArn) : SenderId === SNS_SENDER ? SUBSCRIPTION : isOfTarget(message) ? TARGET : "";
 }).filter(Boolean);
@@ -248,15 +249,19 @@ function TakeOutButtons({ what, ...given }) {
     Asking && a(Asking, { ...selected, onClose: () => setAct(void 0) })
   ] });
 }
-async function takeOut({ view, rows, onTaken }, to) {
+async function takeOut({ view, rows, onTaken }, to, inFlight = !1) {
   let { taken, skipped } = await call("TakeOut", {
     queueUrl: queueUrl(view.name),
     part: view.part,
     to,
+    inFlight,
     numbers: rows.map((row) => row.number),
     messageIds: rows.map((row) => row.message.MessageId)
   });
   return onTaken(skipped), plural(taken.length, "message");
+}
+function InFlight(field) {
+  return a(Checkbox, { label: "Include messages in flight", hint: "A consumer may still be processing them.", ...field });
 }
 function RedriveDialog(props) {
   let sources = [...new Set(sourcesOf(props))], to = sources.length === 1 ? sources[0] : sources.every(isQueue) ? plural(sources.length, "queue") : "their sources", many = plural(sourcesOf(props).length, "message"), queues = sources.filter(isQueue).join(", ");
@@ -268,7 +273,10 @@ function RedriveDialog(props) {
       onClose: props.onClose,
       act: async () => `Moved ${await takeOut(props, "source")} back to ${to}.`,
       children: [
-        queues && a("p", { class: "muted", children: AS_NEW }),
+        queues && a("p", { class: "muted", children: [
+          AS_NEW,
+          " In-flight messages are skipped."
+        ] }),
         queues && a("p", { children: [
           "Each message returns to its source queue: ",
           a("b", { children: queues }),
@@ -281,7 +289,7 @@ function RedriveDialog(props) {
   );
 }
 function MoveDialog(props) {
-  let [to, setTo] = s(""), { name } = props.view, many = plural(props.rows.length, "message"), fifo = name.endsWith(".fifo");
+  let [to, setTo] = s(""), [inFlight, setInFlight] = s(!1), { name } = props.view, many = plural(props.rows.length, "message"), fifo = name.endsWith(".fifo");
   return a(
     ActDialog,
     {
@@ -289,7 +297,7 @@ function MoveDialog(props) {
       button: `Move ${many}${to && ` to ${to}`}`,
       disabled: !/^[\w.-]+$/.test(to),
       onClose: props.onClose,
-      act: async () => `Moved ${await takeOut(props, queueUrl(to))} to ${to}.`,
+      act: async () => `Moved ${await takeOut(props, queueUrl(to), inFlight)} to ${to}.`,
       children: [
         a(
           QueueField,
@@ -302,6 +310,7 @@ function MoveDialog(props) {
             onChange: (typed) => setTo(typed.trim())
           }
         ),
+        a(InFlight, { value: inFlight, onChange: setInFlight }),
         a("p", { class: "muted", children: AS_NEW }),
         a("p", { children: [
           "This moves ",
@@ -318,7 +327,7 @@ function MoveDialog(props) {
   );
 }
 function DeleteDialog(props) {
-  let many = plural(props.rows.length, "message");
+  let [inFlight, setInFlight] = s(!1), many = plural(props.rows.length, "message");
   return a(
     ActDialog,
     {
@@ -326,14 +335,17 @@ function DeleteDialog(props) {
       title: "Delete messages",
       button: `Permanently delete ${many}`,
       onClose: props.onClose,
-      act: async () => `Deleted ${await takeOut(props, "nowhere")}.`,
-      children: a("p", { children: [
-        "This deletes ",
-        many,
-        " from ",
-        a("b", { children: props.view.name }),
-        " and cannot be undone. In-flight messages are skipped."
-      ] })
+      act: async () => `Deleted ${await takeOut(props, "nowhere", inFlight)}.`,
+      children: [
+        a(InFlight, { value: inFlight, onChange: setInFlight }),
+        a("p", { children: [
+          "This deletes ",
+          many,
+          " from ",
+          a("b", { children: props.view.name }),
+          " and cannot be undone."
+        ] })
+      ]
     }
   );
 }

@@ -260,10 +260,10 @@ function Device({ device: { endpointArn, enabled, customUserData } }) {
 }
 
 var COUNTS = [
-  ["Delivered", "delivered"],
-  ["Waiting", "waiting"],
-  ["Failed", "failed"],
-  ["Retried", "retried"]
+  ["Delivered", "delivered", void 0],
+  ["Waiting", "waiting", "narrow"],
+  ["Failed", "failed", void 0],
+  ["Retried", "retried", "narrow"]
 ];
 function published({ publishedMillis, messageId }) {
   let time = a(Time, { millis: publishedMillis });
@@ -287,7 +287,39 @@ function Broadcasts({ lists }) {
             ": paused"
           ] }) : list
         },
-        ...COUNTS.map(([label, key]) => ({ label, kind: "number", cell: (row) => count(row[key]) }))
+        ...COUNTS.map(([label, key, hide]) => ({
+          label,
+          hide,
+          kind: "number",
+          cell: (row) => count(row[key])
+        }))
+      ]
+    }
+  ) });
+}
+
+function Failures({ failures }) {
+  return a(Card, { flush: !0, title: "Recent failures", children: a(
+    Table,
+    {
+      label: "Recent failures",
+      rows: failures,
+      rowKey: (row) => row.endpoint,
+      empty: a("p", { class: "charts-none muted", children: "No failure is known." }),
+      columns: [
+        { label: "Endpoint", kind: "wrap", cell: (row) => a(Text, { children: row.endpoint }) },
+        {
+          label: "Last error",
+          kind: "wrap",
+          cell: (row) => a(Status, { severity: "LOOK", children: [
+            row.retrying ? "Retrying" : "Failed",
+            " ",
+            a(Time, { millis: row.failedMillis }),
+            ":",
+            " ",
+            a(Text, { children: row.detail || row.failure })
+          ] })
+        }
       ]
     }
   ) });
@@ -684,7 +716,7 @@ function Unsubscribe({ row, to, onClose }) {
 
 var known = (topic, value) => topic.unknown ? void 0 : value;
 function Trouble({ topic }) {
-  return topic.denied ? a("span", { class: "muted", children: "No permission to view metrics" }) : topic.unknown ? a("span", { class: "muted", children: "Partition not responding" }) : topic.lost ? a(Status, { severity: "BAD", children: [
+  return topic.denied ? a("span", { class: "muted", children: "No permission to view metrics" }) : topic.unknown ? a("span", { class: "muted", children: "Partition not responding" }) : topic.lost ? a(Status, { severity: topic.lostFew ? "LOOK" : "BAD", children: [
     count(topic.lost),
     " lost in the last hour"
   ] }) : topic.failed ? a(Status, { severity: "LOOK", children: "Deliveries are failing" }) : topic.unconfirmed ? a(Status, { severity: "LOOK", children: [
@@ -816,9 +848,9 @@ var Settings = lazy(async () => (await import("./setup.js")).TopicSettings), Acc
     ["filteredOut", "Copies filtered out"],
     ["failed", "Failed attempts"]
   ]
-}, PARENT = { label: "Topics", href: "#/topics" }, open = (act) => () => setParams({ act }, "replace"), close = open("");
+}, SEARCHED_FROM = 10, PARENT = { label: "Topics", href: "#/topics" }, open = (act) => () => setParams({ act }, "replace"), close = open(""), addressOf = (typed = "") => /^[+\d\s()-]+$/.test(typed) ? typed.replace(/[^+\d]/g, "") : typed.trim();
 function Topic({ name, tab }) {
-  let arn = topicArn(name), { params } = useRoute(), page = pageOf(params.page), poll = usePoll("ListSubscriptionFigures", { topicArn: arn, page }), may = useMay(arn, ACTIONS), topic = poll.data?.topic, attributes = usePoll("GetTopicAttributes", topic && may("sns:GetTopicAttributes") ? { TopicArn: arn } : void 0, {
+  let arn = topicArn(name), { params } = useRoute(), page = pageOf(params.page), poll = usePoll("ListSubscriptionFigures", { topicArn: arn, page, endpoint: addressOf(params.endpoint) }), may = useMay(arn, ACTIONS), topic = poll.data?.topic, attributes = usePoll("GetTopicAttributes", topic && may("sns:GetTopicAttributes") ? { TopicArn: arn } : void 0, {
     everyMillis: 0
   }).data?.Attributes ?? {};
   if (poll.error?.status === 404) return a(Gone, { name });
@@ -853,7 +885,7 @@ function Topic({ name, tab }) {
         ),
         shown === "settings" && a(Settings, { name }),
         shown === "access" && a(Access, { name }),
-        a(Loaded, { poll, children: ({ subscriptions, series, rows }) => !shown && a($, { children: [
+        a(Loaded, { poll, children: ({ subscriptions, series, rows, failures, endpoint }) => !shown && a($, { children: [
           topic && a(Figures, { topic }),
           a(
             Card,
@@ -861,8 +893,16 @@ function Topic({ name, tab }) {
               flush: !0,
               title: "Subscriptions",
               about: count(total),
+              actions: session.mode !== "figures" && total > SEARCHED_FROM && a(
+                SearchField,
+                {
+                  label: "Find by whole address",
+                  value: params.endpoint ?? "",
+                  onChange: (typed) => setParams({ endpoint: typed, page: 0 }, "replace")
+                }
+              ),
               footer: (rows > PAGE_ROWS || page > 0) && a(Pager, { page, total: rows, onChange: (next) => setParams({ page: next }) }),
-              children: a(
+              children: endpoint && rows === 0 ? a(Empty, { icon: "search", title: "Subscription not found" }) : a(
                 Subscriptions,
                 {
                   topicArn: arn,
@@ -873,6 +913,7 @@ function Topic({ name, tab }) {
               )
             }
           ),
+          (endpoint || failures.length > 0) && a(Failures, { failures }),
           a(Broadcasts, { lists: subscriptions }),
           !topic?.unknown && a(Charts, { series, charts: [TRAFFIC] })
         ] }) }),
@@ -895,7 +936,7 @@ function Figures({ topic }) {
       a(Stat, { label: "Published", note: !topic.unknown && `${count(topic.published)} in the last minute`, children: a(Rate, { perMinute: known(topic, topic.published) }) }),
       a(Stat, { label: "Copies filtered out", note: "one for each subscription that does not match", children: a(Rate, { perMinute: known(topic, topic.filteredOut) }) }),
       a(Stat, { label: "Failed delivery attempts", note: "in the last minute", children: failed ? a(Status, { severity: "LOOK", children: count(failed) }) : a(Count, { value: known(topic, 0) }) }),
-      a(Stat, { label: "Lost messages", note: "in the last hour", children: lost ? a(Status, { severity: "BAD", children: count(lost) }) : a(Count, { value: known(topic, 0) }) })
+      a(Stat, { label: "Lost messages", note: "in the last hour", children: lost ? a(Status, { severity: topic.lostFew ? "LOOK" : "BAD", children: count(lost) }) : a(Count, { value: known(topic, 0) }) })
     ] })
   ] });
 }

@@ -84,7 +84,7 @@ function Resources({ node }: { node: Member }) {
         {bytes(heapUsedBytes)} of {bytes(heapMaxBytes)}
       </Fact>
       {indexLimitBytes > 0 && (
-        <Fact label="Message index">
+        <Fact label="Resources">
           <span title="Heap used to track queues, topics and other resources. At the limit, new ones are rejected.">
             {indexBytes > MOST_INDEX * indexLimitBytes ? <Status severity="LOOK">{index}</Status> : index}
           </span>

@@ -3,7 +3,7 @@
 import { useState } from "preact/hooks";
 import { call, type SkippedMessage } from "../../api";
 import { plural } from "../../format";
-import { ActDialog, Button, Notice, QueueField, Text } from "../../parts";
+import { ActDialog, Button, Checkbox, Notice, QueueField, Text } from "../../parts";
 import { usePoll } from "../../poll";
 import { nameOf, queueUrl } from "../../session";
 import { isOfTarget, SNS_SENDER } from "./failed-delivery";
@@ -20,7 +20,7 @@ interface Selected {
 type DialogProps = Selected & { onClose(): void };
 
 const DIALOGS = { redrive: RedriveDialog, move: MoveDialog, delete: DeleteDialog };
-const AS_NEW = "Moved messages get a new message ID, and their receive count is reset. In-flight messages are skipped.";
+const AS_NEW = "Moved messages get a new message ID, and their receive count is reset.";
 
 const SUBSCRIPTION = "the subscription";
 const TARGET = "the failed target";
@@ -68,16 +68,21 @@ export function TakeOutButtons({ what, ...given }: Selected & { what: "selected"
 }
 
 /** Tells how many went. */
-async function takeOut({ view, rows, onTaken }: Selected, to: string): Promise<string> {
+async function takeOut({ view, rows, onTaken }: Selected, to: string, inFlight = false): Promise<string> {
   const { taken, skipped } = await call("TakeOut", {
     queueUrl: queueUrl(view.name),
     part: view.part,
     to,
+    inFlight,
     numbers: rows.map((row) => row.number),
     messageIds: rows.map((row) => row.message.MessageId),
   });
   onTaken(skipped);
   return plural(taken.length, "message");
+}
+
+function InFlight(field: { value: boolean; onChange(value: boolean): void }) {
+  return <Checkbox label="Include messages in flight" hint="A consumer may still be processing them." {...field} />;
 }
 
 function RedriveDialog(props: DialogProps) {
@@ -93,7 +98,7 @@ function RedriveDialog(props: DialogProps) {
       onClose={props.onClose}
       act={async () => `Moved ${await takeOut(props, "source")} back to ${to}.`}
     >
-      {queues && <p class="muted">{AS_NEW}</p>}
+      {queues && <p class="muted">{AS_NEW} In-flight messages are skipped.</p>}
       {queues && (
         <p>
           Each message returns to its source queue: <b>{queues}</b>.
@@ -111,6 +116,7 @@ function RedriveDialog(props: DialogProps) {
 
 function MoveDialog(props: DialogProps) {
   const [to, setTo] = useState("");
+  const [inFlight, setInFlight] = useState(false);
   const { name } = props.view;
   const many = plural(props.rows.length, "message");
   const fifo = name.endsWith(".fifo");
@@ -120,7 +126,7 @@ function MoveDialog(props: DialogProps) {
       button={`Move ${many}${to && ` to ${to}`}`}
       disabled={!/^[\w.-]+$/.test(to)}
       onClose={props.onClose}
-      act={async () => `Moved ${await takeOut(props, queueUrl(to))} to ${to}.`}
+      act={async () => `Moved ${await takeOut(props, queueUrl(to), inFlight)} to ${to}.`}
     >
       <QueueField
         label="Destination queue"
@@ -130,6 +136,7 @@ function MoveDialog(props: DialogProps) {
         value={to}
         onChange={(typed) => setTo(typed.trim())}
       />
+      <InFlight value={inFlight} onChange={setInFlight} />
       <p class="muted">{AS_NEW}</p>
       <p>
         This moves {many} from <b>{name}</b> to{" "}
@@ -143,6 +150,7 @@ function MoveDialog(props: DialogProps) {
 }
 
 function DeleteDialog(props: DialogProps) {
+  const [inFlight, setInFlight] = useState(false);
   const many = plural(props.rows.length, "message");
   return (
     <ActDialog
@@ -150,10 +158,11 @@ function DeleteDialog(props: DialogProps) {
       title="Delete messages"
       button={`Permanently delete ${many}`}
       onClose={props.onClose}
-      act={async () => `Deleted ${await takeOut(props, "nowhere")}.`}
+      act={async () => `Deleted ${await takeOut(props, "nowhere", inFlight)}.`}
     >
+      <InFlight value={inFlight} onChange={setInFlight} />
       <p>
-        This deletes {many} from <b>{props.view.name}</b> and cannot be undone. In-flight messages are skipped.
+        This deletes {many} from <b>{props.view.name}</b> and cannot be undone.
       </p>
     </ActDialog>
   );

@@ -13,6 +13,7 @@ import { troubleHref } from "../connectors/model";
 import { canRedrive, RedriveDialog } from "../queue/redrive";
 import { useQueueRights } from "../queue/rights";
 import { FIGURES } from "../queues/columns";
+import { Group, messageReason, messagesHref } from "./advice";
 
 const DAY_MILLIS = 86_400_000;
 const STREAMS_MILLIS = 15_000;
@@ -111,7 +112,7 @@ export function Care({ overview }: { overview: GetOverviewResult }) {
   );
 }
 
-export function Why({ problem }: { problem: Place }) {
+export function Why({ problem }: { problem: Place & { queue?: QueueFigures } }) {
   const { name, severity, note } = problem;
   return (
     <div class="overview-why">
@@ -121,6 +122,7 @@ export function Why({ problem }: { problem: Place }) {
           <Text>{name}</Text>
         </a>
         <p class="muted">{sentence(note)}</p>
+        <Group reason={messageReason(problem.queue?.reasons)} />
       </div>
     </div>
   );
@@ -128,11 +130,14 @@ export function Why({ problem }: { problem: Place }) {
 
 function Acts({ queue, onRedrive }: { queue: QueueFigures; onRedrive(): void }) {
   const may = useQueueRights(queue.name);
+  const stuck = messageReason(queue.reasons);
   return (
     <div class="row">
       <span class="row hide-narrow">
         {canRedrive(queue) && queue.visible > 0 && may("redrive") && <Button onClick={onRedrive}>Redrive</Button>}
-        {may("look") && <Button href={queueHref(queue.name, "messages")}>View messages</Button>}
+        {may("look") && (
+          <Button href={messagesHref(queue.name, stuck)}>{stuck ? "View message" : "View messages"}</Button>
+        )}
       </span>
       <Menu icon="more" label={`Actions for ${queue.name}`}>
         <MenuItem icon="pause" onClick={() => quiet(queue)}>

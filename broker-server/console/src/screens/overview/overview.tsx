@@ -2,22 +2,7 @@
 
 import type { Condition, GetOverviewResult, Totals } from "../../api";
 import { count, plural, visible } from "../../format";
-import {
-  Button,
-  Card,
-  Code,
-  classes,
-  Empty,
-  Loaded,
-  Page,
-  Rate,
-  Stat,
-  Stats,
-  Status,
-  Text,
-  Time,
-  TONES,
-} from "../../parts";
+import { Button, Card, Code, classes, Empty, Loaded, Page, Rate, Stat, Stats, Status, Text, TONES } from "../../parts";
 import type { Poll } from "../../poll";
 import { isOwn, session, useMay } from "../../session";
 import { Charts, LEVELS, RATES } from "../charts/charts";
@@ -25,6 +10,7 @@ import { endOf, troubleHref, typeOf } from "../connectors/model";
 import { RunningRedrive } from "../queue/redrive";
 import { NewQueueForm } from "../queues/new-queue";
 import { NoListing } from "../queues/no-listing";
+import { Advice, messageReason, messagesHref } from "./advice";
 import { Busiest, Care, problemHref, Streams } from "./care";
 
 const LOSS_PAGES: Record<string, string> = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" };
@@ -69,14 +55,16 @@ function Traffic({ overview }: { overview: GetOverviewResult }) {
 }
 
 function Verdict({
-  overview: { severity, sentence, conditions, totals, incomplete, problems, aboutFirstProblem },
+  overview: { severity, sentence, conditions: all, totals, incomplete, problems, care, aboutFirstProblem },
 }: {
   overview: GetOverviewResult;
 }) {
+  const conditions = all.filter((each) => !each.repeatedCause);
   const told = conditions.find((each) => each.sentence === sentence);
   const resource = told && hrefOf(told);
   const page = LOSS_PAGES[told?.name ?? ""] ?? "cluster";
-  const first = aboutFirstProblem && problems[0];
+  const first = aboutFirstProblem ? problems[0] : undefined;
+  const stuck = first?.kind === "QUEUE" && messageReason(care.find(({ name }) => name === first.name)?.reasons);
   // Many partitions without a leader are one trouble, with one advice.
   const names = [...new Set(conditions.map((condition) => condition.name))];
   return (
@@ -86,14 +74,14 @@ function Verdict({
         <p>
           <Text>{sentence}</Text>
         </p>
-        {severity !== "WELL" && names.length === 0 && !incomplete && !!totals?.nodes && (
+        {severity !== "WELL" && all.length === 0 && !incomplete && !!totals?.nodes && (
           <span class="hint">
             <Status severity="WELL" /> The cluster itself is healthy
           </span>
         )}
         {first && (
-          <Button small href={problemHref(first)}>
-            View {first.noun || (first.kind === "QUEUE" ? "queue" : "topic")}
+          <Button small href={stuck ? messagesHref(first.name, stuck) : problemHref(first)}>
+            View {stuck ? "message" : first.noun || (first.kind === "QUEUE" ? "queue" : "topic")}
           </Button>
         )}
         {!first && names.length > 0 && (
@@ -102,6 +90,11 @@ function Verdict({
           </Button>
         )}
       </div>
+      {first?.advice && (
+        <div class="overview-trouble">
+          <Advice alert={first.alert} advice={first.advice} />
+        </div>
+      )}
       {names.map((name) => (
         <Trouble key={name} told={sentence} alike={conditions.filter((condition) => condition.name === name)} />
       ))}
@@ -133,17 +126,7 @@ function Trouble({ told, alike: [first, ...others] }: { told: string; alike: Con
           {others.flatMap((other, at) => [at > 0 && ", ", <Linked key={at} condition={other} text={other.about} />])}.
         </p>
       )}
-      <p>
-        <span class="muted">What to do:</span> <Text>{first.advice}</Text>
-      </p>
-      <p class="hint">
-        {first.sinceMillis > 0 && (
-          <>
-            Started <Time millis={first.sinceMillis} /> ·{" "}
-          </>
-        )}
-        <a href={`manual/#/docs/operations?id=${first.name.toLowerCase()}`}>Runbook for {first.name}</a>
-      </p>
+      <Advice alert={first.name} advice={first.advice} sinceMillis={first.sinceMillis} />
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { queueHref, topicHref, topologyHref } from "../../route";
 import { queueArn } from "../../session";
 import { AGE, Charts, LEVELS, millisAt, RATES } from "../charts/charts";
 import { SenderList, useSenders } from "../connectors/senders";
+import { Group, messagesHref } from "../overview/advice";
 import { held, known, Oldest } from "../queues/columns";
 import { Clients } from "./clients";
 import { type Feeder, useFeeders } from "./facts";
@@ -14,15 +15,6 @@ import type { QueueRights } from "./rights";
 
 const Readers = lazy(async () => (await import("../connectors/connectors.lazy")).Readers);
 
-const ADVICE: Record<string, string> = {
-  retention: "Start or add consumers, or increase the message retention period in Settings.",
-  "dead-letters": "View the messages to find out why they failed, and fix the cause before you send them again.",
-  "no-receiver": "Check that its consumers are running.",
-  "falls-behind": "Add consumers, or make them faster.",
-  "in-flight": "Check that consumers delete each message after processing it.",
-  "dead-letter-queue-gone": "Recreate that queue, or choose another one in Settings.",
-  "move-failed": "Start the redrive again, with a different destination if necessary.",
-};
 const NEIGHBOURS_SHOWN = 10;
 
 export function Now({
@@ -55,7 +47,7 @@ export function Now({
         <Reason
           key={reason.rule}
           reason={reason}
-          look={at === 0 && may("look") ? queueHref(queue.name, "messages") : undefined}
+          look={(at === 0 || reason.message > 0) && may("look") ? messagesHref(queue.name, reason) : undefined}
         />
       ))}
       <Stats>
@@ -93,13 +85,16 @@ function Reason({ reason, look }: { reason: CareReason; look?: string }) {
       actions={
         look && (
           <Button small href={look}>
-            View messages
+            {reason.message ? "View message" : "View messages"}
           </Button>
         )
       }
     >
       <strong>{sentence(reason.text)}</strong>
-      <p>{ADVICE[reason.rule]}</p>
+      <Group reason={reason} />
+      <p>
+        <Text>{reason.advice}</Text>
+      </p>
     </Notice>
   );
 }

@@ -38,6 +38,8 @@ const KINDS: [ListQueueFiguresRequestKind, string][] = [
 const PROBLEMS: Record<string, string> = {
   retention: "messages expiring",
   "dead-letters": "has dead letters",
+  "poison-message": "poison message",
+  "group-blocked": "group blocked",
   "move-failed": "redrive failed",
   "no-receiver": "no consumers",
   "falls-behind": "falling behind",

@@ -8,10 +8,10 @@ import { session } from "../../session";
 type Row = BroadcastFigures & { list: string };
 
 const COUNTS = [
-  ["Delivered", "delivered"],
-  ["Waiting", "waiting"],
-  ["Failed", "failed"],
-  ["Retried", "retried"],
+  ["Delivered", "delivered", undefined],
+  ["Waiting", "waiting", "narrow"],
+  ["Failed", "failed", undefined],
+  ["Retried", "retried", "narrow"],
 ] as const;
 
 function published({ publishedMillis, messageId }: Row) {
@@ -37,7 +37,12 @@ export function Broadcasts({ lists }: { lists: SubscriptionFigures[] }) {
             kind: "wrap",
             cell: ({ list, paused }) => (paused ? <Status severity="LOOK">{list}: paused</Status> : list),
           },
-          ...COUNTS.map(([label, key]) => ({ label, kind: "number" as const, cell: (row: Row) => count(row[key]) })),
+          ...COUNTS.map(([label, key, hide]) => ({
+            label,
+            hide,
+            kind: "number" as const,
+            cell: (row: Row) => count(row[key]),
+          })),
         ]}
       />
     </Card>

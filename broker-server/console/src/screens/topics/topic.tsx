@@ -18,6 +18,7 @@ import {
   Page,
   Pager,
   Rate,
+  SearchField,
   Stat,
   Stats,
   Status,
@@ -26,11 +27,12 @@ import {
 } from "../../parts";
 import { usePoll } from "../../poll";
 import { go, href, pageOf, setParams, topologyHref, useRoute } from "../../route";
-import { topicArn, useMay } from "../../session";
+import { session, topicArn, useMay } from "../../session";
 import { type Chart, Charts, RATES } from "../charts/charts";
 import { SendersWarning } from "../connectors/senders";
 import { RecordDialog } from "../trace/record";
 import { Broadcasts } from "./broadcasts";
+import { Failures } from "./failures";
 import { PublishDialog } from "./publish";
 import { SubscribeDialog } from "./subscribe";
 import { ACTIONS, Subscriptions } from "./subscriptions";
@@ -52,15 +54,19 @@ const TRAFFIC: Chart = {
     ["failed", "Failed attempts"],
   ],
 };
+/** A topic with more subscriptions has a search field. */
+const SEARCHED_FROM = 10;
 const PARENT = { label: "Topics", href: "#/topics" };
 const open = (act: string) => () => setParams({ act }, "replace");
 const close = open("");
+/** People write phone numbers with separators. */
+const addressOf = (typed = "") => (/^[+\d\s()-]+$/.test(typed) ? typed.replace(/[^+\d]/g, "") : typed.trim());
 
 export function Topic({ name, tab }: { name: string; tab?: string }) {
   const arn = topicArn(name);
   const { params } = useRoute();
   const page = pageOf(params.page);
-  const poll = usePoll("ListSubscriptionFigures", { topicArn: arn, page });
+  const poll = usePoll("ListSubscriptionFigures", { topicArn: arn, page, endpoint: addressOf(params.endpoint) });
   const may = useMay(arn, ACTIONS);
   const topic = poll.data?.topic;
   const attributes =
@@ -123,7 +129,7 @@ export function Topic({ name, tab }: { name: string; tab?: string }) {
       {shown === "settings" && <Settings name={name} />}
       {shown === "access" && <Access name={name} />}
       <Loaded poll={poll}>
-        {({ subscriptions, series, rows }) =>
+        {({ subscriptions, series, rows, failures, endpoint }) =>
           !shown && (
             <>
               {topic && <Figures topic={topic} />}
@@ -131,19 +137,34 @@ export function Topic({ name, tab }: { name: string; tab?: string }) {
                 flush
                 title="Subscriptions"
                 about={count(total)}
+                actions={
+                  session.mode !== "figures" &&
+                  total > SEARCHED_FROM && (
+                    <SearchField
+                      label="Find by whole address"
+                      value={params.endpoint ?? ""}
+                      onChange={(typed) => setParams({ endpoint: typed, page: 0 }, "replace")}
+                    />
+                  )
+                }
                 footer={
                   (rows > PAGE_ROWS || page > 0) && (
                     <Pager page={page} total={rows} onChange={(next) => setParams({ page: next })} />
                   )
                 }
               >
-                <Subscriptions
-                  topicArn={arn}
-                  rows={subscriptions}
-                  may={may}
-                  archivedSince={attributes.BeginningArchiveTime}
-                />
+                {endpoint && rows === 0 ? (
+                  <Empty icon="search" title="Subscription not found" />
+                ) : (
+                  <Subscriptions
+                    topicArn={arn}
+                    rows={subscriptions}
+                    may={may}
+                    archivedSince={attributes.BeginningArchiveTime}
+                  />
+                )}
               </Card>
+              {(endpoint || failures.length > 0) && <Failures failures={failures} />}
               <Broadcasts lists={subscriptions} />
               {!topic?.unknown && <Charts series={series} charts={[TRAFFIC]} />}
             </>
@@ -194,7 +215,11 @@ function Figures({ topic }: { topic: TopicFigures }) {
           {failed ? <Status severity="LOOK">{count(failed)}</Status> : <Count value={known(topic, 0)} />}
         </Stat>
         <Stat label="Lost messages" note="in the last hour">
-          {lost ? <Status severity="BAD">{count(lost)}</Status> : <Count value={known(topic, 0)} />}
+          {lost ? (
+            <Status severity={topic.lostFew ? "LOOK" : "BAD"}>{count(lost)}</Status>
+          ) : (
+            <Count value={known(topic, 0)} />
+          )}
         </Stat>
       </Stats>
     </>

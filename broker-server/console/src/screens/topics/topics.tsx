@@ -29,7 +29,8 @@ export const known = (topic: TopicFigures, value: number) => (topic.unknown ? un
 function Trouble({ topic }: { topic: TopicFigures }) {
   if (topic.denied) return <span class="muted">No permission to view metrics</span>;
   if (topic.unknown) return <span class="muted">Partition not responding</span>;
-  if (topic.lost) return <Status severity="BAD">{count(topic.lost)} lost in the last hour</Status>;
+  if (topic.lost)
+    return <Status severity={topic.lostFew ? "LOOK" : "BAD"}>{count(topic.lost)} lost in the last hour</Status>;
   if (topic.failed) return <Status severity="LOOK">Deliveries are failing</Status>;
   if (topic.unconfirmed)
     return <Status severity="LOOK">{plural(topic.unconfirmed, "subscription")} pending confirmation</Status>;

@@ -41,7 +41,7 @@ says 'is intact'
 page docs/cli.md
 block tern-cluster-check >check.sh
 bash check.sh >output || [ $? = 1 ]
-says 'Every partition survives'
+says 'no zone holds a majority'
 run tern-cluster-finalize
 says 'nothing to finalize'
 run tern-cluster-drain

@@ -19,6 +19,7 @@ import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.raft.RaftNode;
+import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.service.ResourceType;
 import io.tern.node.stats.Callers;
 import io.tern.node.stats.DayHistories;
@@ -26,6 +27,7 @@ import io.tern.node.stats.FailingResources;
 import io.tern.node.stats.LeaderStats;
 import io.tern.node.stats.NodeAlerts;
 import io.tern.node.stats.NodeVitals;
+import io.tern.node.stats.QueueAlerts;
 import io.tern.node.stats.QueueEnds;
 import io.tern.node.stats.StatsApi;
 import io.tern.node.stats.StatsBudget;
@@ -43,6 +45,7 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -164,6 +167,7 @@ public final class NodeStats implements AutoCloseable {
   /** Begins to read what these parts of the node know. */
   void start(RaftNode raft, LeaderComponents components, Services services) {
     FailingResources failing = new FailingResources(services.resourceTypes(), metrics);
+    QueueAlerts ofQueues = new QueueAlerts(led, mirror, services.resourceTypes(), metrics);
     Set<MetricName> watched =
         signs.watch(
             services.all().stream().flatMap(each -> each.alerts().stream()).toList(),
@@ -186,12 +190,19 @@ public final class NodeStats implements AutoCloseable {
         "reading the metrics",
         Limits.METERS_MILLIS,
         () -> {
+          List<ReplicaStatus> replicas = raft.statuses();
+          led.withoutLeader(
+              replicas.stream()
+                  .filter(replica -> replica.leader() == null)
+                  .map(ReplicaStatus::partition)
+                  .collect(Collectors.toSet()));
           metrics.connectors().begin();
           components.read();
           metrics.connectors().show();
           failing.read();
+          ofQueues.read();
           ofPartitions.read();
-          saturation.read(raft.statuses());
+          saturation.read(replicas);
           signs.read(metrics.samples(watched), clock.wallMillis());
           vitals.read(
               metrics.samples(NodeVitals.METERS), clock.monotonicNanos(), clock.wallMillis());

@@ -67,6 +67,25 @@ class FigureRightsTest {
         .contains("--sort must be name, waiting");
   }
 
+  @Test
+  void aBlockedGroupIsNamedToThoseWhoMayReadMessages() throws IOException {
+    node.tern("queue", "create", "blocked.fifo", "--content-based-deduplication");
+    node.tern("queue", "send", "blocked.fifo", "tea", "--group", "customer-17");
+    for (int i = 0; i < 5; i++) {
+      node.tern("queue", "receive", "blocked.fifo", "--visibility", "0s");
+    }
+    Visitor watcher =
+        node.user(
+            ClosedNode.A, "watcher", "*", List.of("sqs:ListQueues", "sqs:GetQueueAttributes"));
+
+    await()
+        .atMost(ClosedNode.WITHIN)
+        .untilAsserted(() -> assertThat(node.tern("overview")).contains("group customer-17"));
+
+    assertThat(overview(watcher)).contains("TernGroupBlocked").doesNotContain("customer-17");
+    assertThat(node.tern("queue", "delete-messages", "blocked.fifo", "1")).contains("deleted 1");
+  }
+
   private static String overview(Visitor who) {
     return text(who.grpc(ConsoleGrpc.getGetOverviewMethod(), ""));
   }

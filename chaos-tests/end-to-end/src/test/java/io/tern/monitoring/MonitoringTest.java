@@ -28,6 +28,17 @@ class MonitoringTest {
   private static final Set<String> BY_FIGURES =
       Set.of(
           "TernFault",
+          "TernMessagesExpiring",
+          "TernMessagesExpired",
+          "TernDeadLetters",
+          "TernGroupBlocked",
+          "TernPoisonMessage",
+          "TernInFlightLimit",
+          "TernNoConsumers",
+          "TernConsumersBehind",
+          "TernMessagesOld",
+          "TernDeadLetterQueueMissing",
+          "TernRedriveFailed",
           "TernCertificateEnds",
           "TernMasterKeyUnusable",
           "TernBackupOverdue",

@@ -14,9 +14,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The Prometheus of this machine, which asks the nodes of a cluster every second. */
@@ -79,12 +78,12 @@ final class Prometheus implements AutoCloseable {
         .size();
   }
 
-  /** The names of the alerts that fire. */
-  Set<String> firing() {
-    Set<String> names = new TreeSet<>();
-    for (JsonNode alert : get("/api/v1/alerts").path("data").path("alerts")) {
-      if (alert.path("state").asText().equals("firing")) {
-        names.add(alert.path("labels").path("alertname").asText());
+  /** The names of the alerts that fire, in the order of its page of alerts. */
+  List<String> firing() {
+    List<String> names = new ArrayList<>();
+    for (JsonNode rule : get("/api/v1/rules").at("/data/groups/0/rules")) {
+      if (rule.path("state").asText().equals("firing")) {
+        names.add(rule.path("name").asText());
       }
     }
     return names;

@@ -407,3 +407,31 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               summary: One zone holds a majority of some partition's replicas, so its loss would stop queues.
+  - interval: 1m
+    input_series:
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernMessagesExpiring",account="000000000000",queue="orders"}
+        values: 1x7
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernMessagesExpired",account="000000000000",queue="orders"}
+        values: 1x7
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernDeadLetters",account="000000000000",queue="orders"}
+        values: 1x7
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernGroupBlocked",account="000000000000",queue="orders"}
+        values: 1x7
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernPoisonMessage",account="000000000000",queue="orders"}
+        values: 1x7
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernInFlightLimit",account="000000000000",queue="orders"}
+        values: 1x7
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernNoConsumers",account="000000000000",queue="orders"}
+        values: 1x7
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernConsumersBehind",account="000000000000",queue="orders"}
+        values: 1x7
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernMessagesOld",account="000000000000",queue="orders"}
+        values: 1x7
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernDeadLetterQueueMissing",account="000000000000",queue="orders"}
+        values: 1x7
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernRedriveFailed",account="000000000000",queue="orders"}
+        values: 1x7
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing",queue="orders"})
+        eval_time: 6m
+        exp_samples: [{labels: "{}", value: 11}]

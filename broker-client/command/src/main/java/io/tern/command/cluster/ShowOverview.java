@@ -18,8 +18,10 @@ import io.tern.support.Printable;
 import io.tern.support.rpc.OtherRegions;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -64,9 +66,11 @@ public final class ShowOverview implements Callable<Integer> {
     List<String> lines = new ArrayList<>(List.of(Printable.cell(overview.getSentence()), ""));
     lines.addAll(Table.pairs(summary(overview)));
     for (Condition condition : overview.getConditionsList()) {
-      lines.add("");
-      lines.add(Printable.cell(condition.getName() + ": " + condition.getSentence()));
-      lines.add("  " + Printable.cell(condition.getAdvice()));
+      if (!condition.getRepeatedCause()) {
+        lines.add("");
+        lines.add(Printable.cell(condition.getName() + ": " + condition.getSentence()));
+        lines.add("  " + Printable.cell(condition.getAdvice()));
+      }
     }
     // A node of an earlier release reports only queues.
     List<List<String>> rows =
@@ -81,6 +85,33 @@ public final class ShowOverview implements Callable<Integer> {
     if (more > 0) {
       lines.add("and " + more + " more");
     }
+    lines.addAll(advice(overview));
+    return lines;
+  }
+
+  /** Each advice once, for the first problem that has it. */
+  private static List<String> advice(GetOverviewResult overview) {
+    List<String> lines = new ArrayList<>();
+    Set<String> given = new HashSet<>(Set.of(""));
+    for (Place problem : overview.getProblemsList()) {
+      if (given.add(problem.getAdvice())) {
+        String group =
+            overview.getCareList().stream()
+                .filter(queue ->
+                    problem.getKind() == Place.Kind.QUEUE
+                        && queue.getName().equals(problem.getName()))
+                .flatMap(queue -> queue.getReasonsList().stream())
+                .filter(reason -> !reason.getGroup().isEmpty())
+                .map(reason -> ", group " + reason.getGroup())
+                .collect(Collectors.joining());
+        String alert = problem.getAlert().isEmpty() ? "" : problem.getAlert() + ": ";
+        lines.addAll(
+            List.of(
+                "",
+                Printable.cell(alert + problem.getName() + group),
+                "  " + Printable.cell(problem.getAdvice())));
+      }
+    }
     return lines;
   }
 
@@ -88,6 +119,9 @@ public final class ShowOverview implements Callable<Integer> {
     Totals totals = overview.getTotals();
     List<List<String>> pairs = new ArrayList<>();
     pairs.add(List.of("state", state(overview.getSeverity())));
+    if (!overview.getCause().isEmpty()) {
+      pairs.add(List.of("most urgent", overview.getCause()));
+    }
     if (totals.getNodes() > 0) {
       boolean isCatalogueLed =
           totals.getCatalogueLed() || totals.getPartitionsLed() == totals.getPartitions();
@@ -149,6 +183,8 @@ public final class ShowOverview implements Callable<Integer> {
         .with("name", problem.getName())
         .withIf(!problem.getArn().isEmpty(), "arn", problem.getArn())
         .with("severity", word(problem.getSeverity()))
+        .withIf(!problem.getAlert().isEmpty(), "alert", problem.getAlert())
+        .withIf(!problem.getAdvice().isEmpty(), "advice", problem.getAdvice())
         .with("text", problem.getNote());
   }
 
@@ -156,6 +192,7 @@ public final class ShowOverview implements Callable<Integer> {
     return Value.fields()
         .with("severity", word(overview.getSeverity()))
         .with("sentence", overview.getSentence())
+        .with("cause", overview.getCause())
         .with("incomplete", overview.getIncomplete())
         .with("totals", totals(overview.getTotals()))
         .with(
@@ -208,7 +245,13 @@ public final class ShowOverview implements Callable<Integer> {
                     .map(reason ->
                         Value.fields()
                             .with("rule", reason.getRule())
-                            .with("text", reason.getText()))
+                            .with("text", reason.getText())
+                            .with("advice", reason.getAdvice())
+                            .withIf(
+                                reason.getMessage() > 0,
+                                "message",
+                                Long.toString(reason.getMessage()))
+                            .withIf(!reason.getGroup().isEmpty(), "group", reason.getGroup()))
                     .toList());
     return queue.getUnknown()
         ? fields

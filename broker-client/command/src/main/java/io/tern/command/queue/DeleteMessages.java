@@ -11,7 +11,7 @@ import picocli.CommandLine;
     name = "delete-messages",
     description = {
       "Deletes individual messages, by the numbers that tern queue search shows.",
-      "You cannot undo this. In-flight messages are skipped, and the exit code is then 1."
+      "You cannot undo this. If a message is skipped, the exit code is 1."
     },
     footer = "  tern queue delete-messages failed 4")
 public final class DeleteMessages implements Callable<Integer> {

@@ -12,7 +12,7 @@ import picocli.CommandLine;
     name = "move-messages",
     description = {
       "Moves individual messages, by the numbers that tern queue search shows.",
-      "They get new IDs. In-flight messages are skipped, and the exit code is then 1."
+      "They get new IDs. If a message is skipped, the exit code is 1."
     },
     footer = {
       "  tern queue move-messages failed 1 2 --to-source",

@@ -39,6 +39,12 @@ final class SelectedMessages {
               + " search shows.")
   private @Nullable Integer part;
 
+  @CommandLine.Option(
+      names = "--in-flight",
+      description =
+          "Also takes messages that are in flight, which a consumer may still be processing.")
+  private boolean inFlight;
+
   /** Deletes the messages if they have no destination. Returns the exit code. */
   int remove(Console console, ClientOptions client, MessageDestination to) throws IOException {
     return client.run(session -> {
@@ -51,6 +57,7 @@ final class SelectedMessages {
                       .setQueueUrl(url)
                       .setPart(part(session, url))
                       .addAllNumbers(numbers)
+                      .setInFlight(inFlight)
                       .setTo(to.resolve(session))
                       .build());
       answer(result, to.count() == 0).print(client.output(), console.out());

@@ -5,13 +5,11 @@ import io.tern.node.service.AlertRule;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.Severity;
 import io.tern.state.limits.LoadLimits;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
- * The alerts of alerts.yaml that belong to no service, as conditions of the overview. Of equal
- * severity the first is worst.
+ * The alerts of alerts.yaml that belong to no service, as conditions of the overview. {@link
+ * Urgency} ranks them.
  */
 enum Alert {
   NO_LEADER(
@@ -36,8 +34,8 @@ enum Alert {
   NOTIFICATIONS_LOST(
       "TernNotificationsLost",
       Severity.LOOK,
-      "On the Topics page, find the subscription whose endpoint is failing or whose queue was deleted,"
-          + " and give it a dead-letter queue."),
+      "The topic's page shows which subscriptions and recipients fail, and why. Repair or remove them,"
+          + " or give them a dead-letter queue."),
   FAULT(
       "TernFault",
       Severity.LOOK,
@@ -166,14 +164,7 @@ enum Alert {
               0,
               "{resource}",
               "The {kind} {connector} is failing.",
-              "Its page in the console and \"tern overview\" show its last error."));
-
-  private static final List<String> NAMES = Stream.of(values()).map(Alert::text).toList();
-
-  /** Worst first. */
-  static final Comparator<Condition> ORDER =
-      Comparator.comparingInt((Condition condition) -> -condition.getSeverityValue())
-          .thenComparingInt(Alert::rank);
+              "Repair or create the target that its last error names, or give it the permission that it lacks."));
 
   private final String text;
   private final Severity severity;
@@ -187,12 +178,6 @@ enum Alert {
 
   static boolean isLoss(Condition condition) {
     return List.of(NOTIFICATIONS_LOST.text, "TernRecordsDiscarded").contains(condition.getName());
-  }
-
-  /** The warnings of an {@link AlertRule} come after those about the disk, unless data was lost. */
-  private static int rank(Condition condition) {
-    int own = NAMES.indexOf(isLoss(condition) ? NOTIFICATIONS_LOST.text : condition.getName());
-    return own < 0 ? NAMES.indexOf(STREAM_QUOTA_FILLS_UP.text) : own;
   }
 
   /** As Prometheus calls it. */

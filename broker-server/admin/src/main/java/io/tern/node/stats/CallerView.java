@@ -85,6 +85,9 @@ record CallerView(
     }
     if (row.severity() != Severity.WELL) {
       figures.addAllReasons(reasons(row));
+      if (reading.hasRedelivered() && !may("sqs:ReceiveMessage", row.queue())) {
+        figures.getReasonsBuilderList().forEach(CareReason.Builder::clearGroup);
+      }
     }
     RedrivePolicy policy = RedrivePolicy.of(row.queue().attributes());
     QueueName target = policy == null ? null : policy.target();

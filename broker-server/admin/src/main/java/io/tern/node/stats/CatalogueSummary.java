@@ -3,6 +3,7 @@ package io.tern.node.stats;
 import io.tern.node.api.Caller;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.queues.LimitTags;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Routes;
@@ -136,7 +137,10 @@ final class CatalogueSummary {
     QueueName target = policy == null ? null : policy.target();
     Sender<?> sender = deadLetterSenders.get(queue.name());
     return new QueueFacts(
+        queue.name().name(),
         QueueAttributes.number(queue.attributes(), QueueAttributes.MESSAGE_RETENTION_PERIOD),
+        LimitTags.waitSeconds(queue),
+        target != null,
         takesDeadLetters(queue.name()),
         sender != null && !mirror.isDeadLetterQueue(queue.name()),
         sender == null ? "" : sender.text(),

@@ -54,7 +54,7 @@ record Checklist(GetClusterMapResult map, boolean requiresAuthentication, long n
             .count();
     return check(
         "zones",
-        "Every partition survives the loss of a zone.",
+        "The replicas are placed so that no zone holds a majority.",
         first(
             when(zones < ZONES, "The nodes are in only " + TextFormats.count(zones, "zone") + "."),
             when(
@@ -130,7 +130,7 @@ record Checklist(GetClusterMapResult map, boolean requiresAuthentication, long n
             "Leave 1.5 times the heap beside it, from 640 MiB to 1.5 GiB (chart: resources.limits.memory and heap)."),
         check(
             "heap",
-            "Every heap has room for more messages.",
+            "Every heap has room for more queues, topics and other resources.",
             on(
                 node -> node.getIndexBytes() > NodeAlerts.MOST_MEMORY * node.getIndexLimitBytes(),
                 "The heap of %s is nearly full."),

@@ -17,6 +17,7 @@ import io.tern.proto.readings.NodeReport;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.StatsLimits;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,7 +120,7 @@ final class ClusterMap {
                 .orElse(0));
   }
 
-  /** Worst first; what several nodes tell is told once. */
+  /** The most urgent first; what several nodes tell is told once. */
   List<Condition> conditions() {
     List<Condition> all = new ArrayList<>();
     withoutLeader().ifPresent(all::add);
@@ -142,7 +143,13 @@ final class ClusterMap {
       }
     });
     survey.reports().values().forEach(report -> all.addAll(report.getConditionsList()));
-    all.sort(Alert.ORDER);
+    if (withoutLeader().isPresent()) {
+      all.replaceAll(each ->
+          each.toBuilder()
+              .setRepeatedCause(each.getName().equals(Alert.REQUESTS_REFUSED.text()))
+              .build());
+    }
+    all.sort(Comparator.comparingInt((Condition each) -> Urgency.of(each)));
     Map<String, Condition> once = new LinkedHashMap<>();
     all.forEach(each -> once.putIfAbsent(each.getName() + each.getAbout(), each));
     return once.values().stream().limit(StatsLimits.OVERVIEW_ROWS).toList();

@@ -26,8 +26,9 @@ final class Histories {
    * What a reading found of a part.
    *
    * @param emptyMillis for how long before it is known to have been empty
+   * @param isKnown false while its partition has no leader
    */
-  record Point(PartReading part, QueueFlow flow, long emptyMillis) {}
+  record Point(PartReading part, QueueFlow flow, long emptyMillis, boolean isKnown) {}
 
   private record Candidate(long queue, long weight) {}
 
@@ -72,6 +73,7 @@ final class Histories {
     queues.forEach((queue, history) -> byKey.put(DayHistories.ofQueue(queue), sums.get(history)));
     accounts.forEach(
         (account, history) -> byKey.put(DayHistories.ofAccount(account), sums.get(history)));
+    byKey.values().removeIf(values -> Float.isNaN(values[History.VISIBLE]));
     days.add(byKey, nowMillis - before, wallMillis);
   }
 
@@ -85,7 +87,7 @@ final class Histories {
 
   private static void count(Map<History, float[]> sums, History of, Point point, float toMinute) {
     float[] sum = sums.computeIfAbsent(of, _ -> new float[History.COLUMNS]);
-    sum[History.VISIBLE] += (float) point.part().getVisible();
+    sum[History.VISIBLE] += point.isKnown() ? (float) point.part().getVisible() : Float.NaN;
     sum[History.IN_FLIGHT] += (float) point.part().getInFlight();
     sum[History.OLDEST] = Math.max(sum[History.OLDEST], (float) point.part().getOldestSeconds());
     sum[History.SENT] += (float) point.flow().sent() * toMinute;

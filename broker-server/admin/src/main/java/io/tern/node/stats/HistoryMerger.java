@@ -24,12 +24,21 @@ final class HistoryMerger {
     return series(pasts, points, endMillis);
   }
 
-  /** Where a point stands for several readings, it has the highest level and the mean rate. */
+  /**
+   * Where a point stands for several readings, it has the highest level and the mean rate. It is a
+   * gap if any node could not know the level.
+   */
   static Series series(List<Past> pasts, int points, long endMillis) {
     float[] visible = sum(pasts, History.VISIBLE);
     int span = Math.max(1, Math.ceilDiv(visible.length, points));
     Series.Builder series = Series.newBuilder();
     shorten(visible, span, true, series::addVisible);
+    for (int at = visible.length % span; at < visible.length; at++) {
+      int point = (at - visible.length % span) / span;
+      if (Float.isNaN(visible[at]) && !series.getGapsList().contains(point)) {
+        series.addGaps(point);
+      }
+    }
     shorten(sum(pasts, History.IN_FLIGHT), span, true, series::addInFlight);
     shorten(sum(pasts, History.OLDEST), span, true, series::addOldestSeconds);
     shorten(sum(pasts, History.SENT), span, false, series::addSent);

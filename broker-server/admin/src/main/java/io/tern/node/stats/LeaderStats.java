@@ -57,6 +57,7 @@ public final class LeaderStats implements QueueObserver {
   private final Map<PartitionId, Long> readSinceMillis = new HashMap<>();
   private Map<QueueId, Trend> trends = new HashMap<>();
   private List<Seen> seen = new ArrayList<>();
+  private Set<PartitionId> leaderless = Set.of();
   private int nextLook;
   private volatile boolean mirrorIsCaughtUp;
   private boolean seesAllQueues;
@@ -98,6 +99,11 @@ public final class LeaderStats implements QueueObserver {
     mirrorIsCaughtUp = true;
   }
 
+  /** Charts have a gap while a queue is in one of these. On the thread of the readings. */
+  public void withoutLeader(Set<PartitionId> partitions) {
+    leaderless = partitions;
+  }
+
   @Override
   public void begin() {
     seesAllQueues = mirrorIsCaughtUp;
@@ -128,7 +134,9 @@ public final class LeaderStats implements QueueObserver {
       trends.put(each.part().queue(), each.trend());
       PartReading part = reading(each, now);
       reading.addParts(part);
-      points.add(new Histories.Point(part, each.flow(), emptyMillis(each, now, wallMillis)));
+      boolean isKnown = !leaderless.contains(each.part().partition());
+      points.add(
+          new Histories.Point(part, each.flow(), emptyMillis(each, now, wallMillis), isKnown));
     }
     histories.add(points, now, wallMillis);
     // A term has the gauges of all its queues or of none; but for one that is just being made.
@@ -171,6 +179,11 @@ public final class LeaderStats implements QueueObserver {
             .setQueue(each.queue().queue().number())
             .setPartition(each.part().partition().number());
     each.trend().tell(reading, each.gauge(), now);
+    if (reading.hasRedelivered()) {
+      reading
+          .getRedeliveredBuilder()
+          .setPart(each.queue().partitions().indexOf(each.part().partition()));
+    }
     return reading.build();
   }
 

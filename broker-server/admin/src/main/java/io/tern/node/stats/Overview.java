@@ -1,6 +1,7 @@
 package io.tern.node.stats;
 
 import io.tern.node.api.Caller;
+import io.tern.proto.console.CareReason;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.GetOverviewResult;
 import io.tern.proto.console.QueueFigures;
@@ -15,7 +16,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +29,8 @@ final class Overview {
       Comparator.comparingLong((QueueRow row) -> -PartStats.messages(row.reading()))
           .thenComparing(row -> row.queue().name().name());
   private static final Comparator<QueueRow> WORST =
-      Comparator.comparingInt((QueueRow row) -> -row.severity().getNumber())
-          .thenComparing(row -> !QueueHealthRule.isLosing(row.facts(), row.reading()))
+      Comparator.comparingLong((QueueRow row) -> QueueHealthRule.rank(row.facts(), row.reading()))
+          .thenComparing(row -> row.reading().getExpired() == 0)
           .thenComparing(FULLEST);
   private static final Comparator<QueueRow> BUSIEST =
       Comparator.comparingLong((QueueRow row) -> -PartStats.traffic(row.reading()))
@@ -154,22 +157,29 @@ final class Overview {
     return viewer.figures(row).addAllLastHour(series.getVisibleList()).build();
   }
 
-  /**
-   * Adds the one sentence. Of two things equally bad, a node or leader that is missing comes first.
-   */
+  /** Adds the worst severity, and one sentence about what is most urgent. */
   static GetOverviewResult judged(GetOverviewResult.Builder result) {
-    Condition condition =
-        result.getConditionsCount() == 0 ? Condition.getDefaultInstance() : result.getConditions(0);
-    QueueFigures queue =
-        result.getCareCount() == 0 ? QueueFigures.getDefaultInstance() : result.getCare(0);
-
-    int worse = condition.getSeverityValue() - queue.getSeverityValue();
-    if (worse > 0 || (worse == 0 && isUrgent(condition))) {
-      result.setSeverity(condition.getSeverity()).setSentence(condition.getSentence());
-    } else if (queue.getReasonsCount() > 0) {
+    result.setSeverityValue(
+        IntStream.concat(
+                result.getConditionsList().stream().mapToInt(Condition::getSeverityValue),
+                result.getCareList().stream().mapToInt(QueueFigures::getSeverityValue))
+            .max()
+            .orElse(0));
+    Optional<CareReason> reason =
+        result.getCareList().stream()
+            .limit(1)
+            .flatMap(queue -> queue.getReasonsList().stream())
+            .findFirst();
+    if (result.getConditionsCount() > 0
+        && reason
+            .filter(it -> Urgency.of(it.getAlert()) < Urgency.of(result.getConditions(0)))
+            .isEmpty()) {
+      Condition first = result.getConditions(0);
+      result.setCause(first.getName()).setSentence(first.getSentence());
+    } else if (reason.isPresent()) {
       result
-          .setSeverity(queue.getSeverity())
-          .setSentence(queue.getName() + " " + queue.getReasons(0).getText() + ".");
+          .setCause(reason.get().getAlert())
+          .setSentence(result.getCare(0).getName() + " " + reason.get().getText() + ".");
     } else if (result.getIncomplete()) {
       result.setSeverity(Severity.LOOK).setSentence("Metrics are missing for some queues.");
     } else {
@@ -179,10 +189,5 @@ final class Overview {
               : "Your queues are healthy.");
     }
     return result.build();
-  }
-
-  static boolean isUrgent(Condition condition) {
-    return condition.getSeverity() == Severity.BAD
-        || condition.getName().equals(Alert.NODE_AWAY.text());
   }
 }

@@ -49,6 +49,11 @@ final class PartStats {
                     one.getVisible() > 0 && other.getVisible() > 0
                         ? Math.min(one.getUnaskedSeconds(), other.getUnaskedSeconds())
                         : Math.max(one.getUnaskedSeconds(), other.getUnaskedSeconds()));
+    if (one.hasRedelivered() || other.hasRedelivered()) {
+      both.setRedelivered(
+          (one.getRedelivered().getReceives() >= other.getRedelivered().getReceives() ? one : other)
+              .getRedelivered());
+    }
     if (one.hasMove() || other.hasMove()) {
       both.setMove(
           one.getMove().toBuilder()
@@ -74,7 +79,7 @@ final class PartStats {
             .clearMove();
     long messages = now.visible() + now.inFlight() + now.delayed();
     if (messages == 0) {
-      fresh.clearOldestSeconds().clearCrowded();
+      fresh.clearOldestSeconds().clearCrowded().clearRedelivered();
     } else if (messages > messages(reading)) {
       fresh.setGrownSeconds(0);
     }

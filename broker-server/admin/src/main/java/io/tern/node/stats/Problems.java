@@ -1,15 +1,16 @@
 package io.tern.node.stats;
 
+import io.tern.node.outbound.ConnectorHealth;
 import io.tern.proto.console.CareReason;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.GetOverviewResult;
 import io.tern.proto.console.GetTopologyResult;
-import io.tern.proto.console.Link;
 import io.tern.proto.console.Place;
 import io.tern.proto.console.QueueFigures;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.console.Severity;
 import io.tern.state.limits.StatsLimits;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,51 +18,69 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The overview's list of what needs attention, and its headline. Lost data comes first. */
+/**
+ * The overview's list of what needs attention, and its headline, in the order of {@link Urgency}.
+ */
 final class Problems {
-  /** Among problems of equal severity, the first is the most urgent. */
-  private enum Harm {
-    LOSS,
-    DELAY,
-    DEAD_LETTERS
+  /** The headline names no endpoint, because the console may have to hide it. */
+  private record Problem(Place place, int rank, String headline) {
+    /** Of something that delivers, and has no alert of its own yet. */
+    static Problem ofDelivery(Place place, String headline) {
+      boolean isFailing = place.getSeverity() == Severity.BAD;
+      return new Problem(place, Urgency.of(isFailing ? Urgency.CONNECTOR_FAILING : ""), headline);
+    }
   }
 
-  /** The headline names no endpoint, because the console may have to hide it. */
-  private record Problem(Place place, Harm harm, String headline) {}
-
-  private static final Comparator<Problem> ORDER =
-      Comparator.comparingInt((Problem problem) -> -problem.place().getSeverityValue())
-          .thenComparing(Problem::harm);
+  private static final Comparator<Problem> ORDER = Comparator.comparingInt(Problem::rank);
 
   private Problems() {}
 
   static GetOverviewResult.Builder added(
       GetOverviewResult overview, GetTopologyResult topics, List<ResourceSummary> connectors) {
+    GetOverviewResult.Builder result = overview.toBuilder();
+    nameSchedules(result, connectors);
+    boolean isDown = has(overview, Alert.NO_LEADER);
+    boolean isLosing = has(overview, Alert.NOTIFICATIONS_LOST);
     List<Problem> others =
         Stream.concat(
                 IntStream.range(0, topics.getPlacesCount())
+                    .filter(at -> isLosing || !hasLostFew(topics.getPlaces(at)))
                     .boxed()
                     .flatMap(at -> of(topics, at).stream()),
                 connectors.stream()
                     .filter(each -> each.getStatus().getSeverity() != Severity.WELL)
+                    .filter(each ->
+                        !isDown
+                            || !each.getStatus()
+                                .getState()
+                                .equals(ConnectorHealth.UNKNOWN.getState()))
                     .map(Problems::of))
             .sorted(ORDER)
             .toList();
-    List<Problem> all =
-        Stream.concat(
-                overview.getCareList().stream().map(Problems::of),
-                others.stream().limit(StatsLimits.OVERVIEW_ROWS))
-            .sorted(ORDER)
-            .toList();
-    GetOverviewResult.Builder result =
-        overview.toBuilder()
-            .addAllProblems(all.stream().map(Problem::place).toList())
-            .setProblemsTotal(overview.getCareTotal() + others.size());
-    nameSchedules(result, connectors);
+    List<Problem> all = new ArrayList<>(overview.getCareList().stream().map(Problems::of).toList());
+    others.stream()
+        .limit(StatsLimits.OVERVIEW_ROWS)
+        .forEach(each -> all.add(withAlerts(each, result)));
+    all.sort(ORDER);
+    for (Problem each : all) {
+      result
+          .addProblems(each.place())
+          .setSeverityValue(Math.max(each.place().getSeverityValue(), result.getSeverityValue()));
+    }
+    result.setProblemsTotal(overview.getCareTotal() + others.size());
     if (!all.isEmpty()) {
       headline(result, all.getFirst());
     }
     return result;
+  }
+
+  private static boolean has(GetOverviewResult overview, Alert alert) {
+    return overview.getConditionsList().stream().anyMatch(it -> it.getName().equals(alert.text()));
+  }
+
+  /** A wide topic is rarely without a refused recipient, so it is listed only beside the alert. */
+  private static boolean hasLostFew(Place place) {
+    return place.getKind() == Place.Kind.TOPIC && place.getSeverity() == Severity.LOOK;
   }
 
   private static void nameSchedules(
@@ -73,54 +92,89 @@ final class Problems {
     }
   }
 
-  private static void headline(GetOverviewResult.Builder result, Problem first) {
-    int severity = first.place().getSeverityValue();
-    result.setSeverityValue(Math.max(severity, result.getSeverityValue()));
-    if (result.getConditionsList().stream()
-        .anyMatch(each -> Overview.isUrgent(each) && each.getSeverityValue() >= severity)) {
-      return;
+  /** Marks the conditions that the problem stands for, and gives it the most urgent of them. */
+  private static Problem withAlerts(Problem problem, GetOverviewResult.Builder result) {
+    Problem merged = problem;
+    for (Condition.Builder alert : result.getConditionsBuilderList().reversed()) {
+      if (isAbout(alert.build(), problem.place())) {
+        alert.setRepeatedCause(true);
+        Place.Builder place =
+            problem.place().toBuilder().setAlert(alert.getName()).setAdvice(alert.getAdvice());
+        merged =
+            place.getKind() == Place.Kind.CONNECTOR && Alert.isLoss(alert.build())
+                ? new Problem(
+                    place
+                        .setNote(
+                            place.getNote().replaceFirst("\\.? *$", ". ") + alert.getSentence())
+                        .build(),
+                    Urgency.of(alert.build()),
+                    alert.getSentence())
+                : new Problem(place.build(), problem.rank(), problem.headline());
+      }
     }
-    Optional<Condition> loss =
-        result.getConditionsList().stream()
-            .filter(each -> first.harm() != Harm.LOSS && Alert.isLoss(each))
-            .findFirst();
-    result
-        .setSentence(loss.map(Condition::getSentence).orElse(first.headline()))
-        .setAboutFirstProblem(loss.isEmpty());
+    return merged;
+  }
+
+  private static boolean isAbout(Condition alert, Place place) {
+    if (place.getKind() != Place.Kind.CONNECTOR) {
+      return alert.getName().equals(place.getAlert());
+    }
+    return alert.getResourceArn().isEmpty()
+        ? alert.getName().endsWith("Failing")
+            && alert.getAbout().endsWith(place.getNoun() + " " + place.getName())
+        : alert.getResourceArn().equals(place.getArn())
+            && (Alert.isLoss(alert) || alert.getName().equals(Urgency.CONNECTOR_FAILING));
+  }
+
+  private static void headline(GetOverviewResult.Builder result, Problem first) {
+    result.getConditionsList().stream()
+        .filter(each -> !each.getRepeatedCause() && Urgency.of(each) < first.rank())
+        .findFirst()
+        .ifPresentOrElse(
+            alert -> result.setCause(alert.getName()).setSentence(alert.getSentence()),
+            () ->
+                result
+                    .setCause(first.place().getAlert())
+                    .setSentence(first.headline())
+                    .setAboutFirstProblem(true));
   }
 
   private static Problem of(QueueFigures queue) {
-    CareReason worst =
+    CareReason first =
         queue.getReasonsList().stream().findFirst().orElse(CareReason.getDefaultInstance());
     Place.Builder place =
         Place.newBuilder()
             .setName(queue.getName())
             .setSeverity(queue.getSeverity())
+            .setAlert(first.getAlert())
+            .setAdvice(first.getAdvice())
             .setNote(
                 queue.getReasonsList().stream()
                     .map(CareReason::getText)
                     .collect(Collectors.joining("; ")));
-    Harm harm =
-        switch (worst.getRule()) {
-          case "retention" ->
-              queue.getExpired() > 0 || worst.getSeverity() == Severity.BAD
-                  ? Harm.LOSS
-                  : Harm.DELAY;
-          case "dead-letters" -> Harm.DEAD_LETTERS;
-          default -> Harm.DELAY;
-        };
     return new Problem(
         (queue.getUnknown() ? place : place.setCount(queue.getVisible())).build(),
-        harm,
-        queue.getName() + " " + worst.getText() + ".");
+        Urgency.of(first.getAlert()),
+        queue.getName() + " " + first.getText() + ".");
   }
 
   private static Problem of(ResourceSummary connector) {
-    return new Problem(
-        ConnectorGraph.place(connector), Harm.DELAY, new ConnectorProblem(connector).headline());
+    return Problem.ofDelivery(
+        ConnectorGraph.place(connector), new ConnectorProblem(connector).headline());
   }
 
-  /** The overview has the queues that exist. */
+  private static Problem ofTopic(Place topic) {
+    Alert lost = Alert.NOTIFICATIONS_LOST;
+    Place place =
+        topic.toBuilder().clearCount().setAlert(lost.text()).setAdvice(lost.advice()).build();
+    String subject = "The topic " + topic.getName();
+    return hasLostFew(topic)
+        ? new Problem(place, Urgency.of(""), subject + " has not reached a few of its recipients.")
+        : new Problem(
+            place, Urgency.of(lost.text()), subject + " has lost notifications in the last hour.");
+  }
+
+  /** The overview has the queues that exist, and so the dead-letter queues that they miss. */
   private static Optional<Problem> of(GetTopologyResult topics, int at) {
     Place place = topics.getPlaces(at);
     if (place.getSeverity() == Severity.WELL
@@ -128,35 +182,27 @@ final class Problems {
       return Optional.empty();
     }
     if (place.getKind() == Place.Kind.TOPIC) {
-      return Optional.of(
-          new Problem(
-              place.toBuilder().clearCount().build(),
-              Harm.LOSS,
-              "The topic " + place.getName() + " has lost notifications in the last hour."));
+      return Optional.of(ofTopic(place));
     }
-    Place from =
-        topics.getPlaces(
-            topics.getLinksList().stream()
-                .filter(link -> link.getTo() == at)
-                .mapToInt(Link::getFrom)
-                .findFirst()
-                .orElse(at));
-    return Optional.of(
-        place.getGone()
-            ? new Problem(
-                place,
-                Harm.DELAY,
-                from.getName()
-                    + " sends to the queue "
-                    + place.getName()
-                    + ", which does not exist.")
-            : new Problem(
-                place.toBuilder().setArn(from.getArn()).build(),
-                Harm.DELAY,
-                "A subscription of "
-                    + from.getName()
-                    + " needs attention: "
-                    + place.getNote()
-                    + "."));
+    return topics.getLinksList().stream()
+        .filter(link -> link.getTo() == at)
+        .map(link -> topics.getPlaces(link.getFrom()))
+        .filter(from -> from.getKind() != Place.Kind.QUEUE)
+        .findFirst()
+        .map(from ->
+            place.getGone()
+                ? Problem.ofDelivery(
+                    place,
+                    from.getName()
+                        + " sends to the queue "
+                        + place.getName()
+                        + ", which does not exist.")
+                : Problem.ofDelivery(
+                    place.toBuilder().setArn(from.getArn()).build(),
+                    "A subscription of "
+                        + from.getName()
+                        + " needs attention: "
+                        + place.getNote()
+                        + "."));
   }
 }

@@ -6,17 +6,20 @@ import io.tern.disk.StoreClosed;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.raft.RaftFailure;
+import io.tern.proto.readings.Redelivered;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueuePart;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.StatsLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Looks at the first message of a queue, and at the last of a dead-letter queue. Reads the disk.
+ * Looks at the first message of a queue, at one that is received again and again, and at the last
+ * of a dead-letter queue. Reads the disk.
  */
 public final class QueueEnds {
   private final Function<PartitionId, Optional<LeaderTerm>> terms;
@@ -39,10 +42,18 @@ public final class QueueEnds {
       return;
     }
     try {
-      for (PeekedRow first : one(term, part, false, trend.firstNumber() - 1)) {
+      List<PeekedRow> head = one(term, part, false, trend.firstNumber() - 1);
+      for (PeekedRow first : head) {
         long ageMillis = clock.wallMillis() - first.message().sentMillis();
         trend.foundFirst(first.message().number(), nowMillis - ageMillis);
       }
+      trend.findRedelivered(number ->
+          (number == trend.firstNumber() ? head : one(term, part, false, number - 1))
+              .stream()
+                  .filter(row -> row.message().number() == number)
+                  .filter(row -> row.receivesHere() >= StatsLimits.POISON_RECEIVES)
+                  .findFirst()
+                  .map(QueueEnds::redelivered));
       // Any queue may hold the dead letters of a subscription. Once it is known when its newest
       // message arrived, its growth shows when the next one does.
       if (!trend.hasSeenLast() || isDeadLetterQueue.test(name)) {
@@ -57,6 +68,14 @@ public final class QueueEnds {
       // The next reading finds the store that takes its place.
       return;
     }
+  }
+
+  private static Redelivered redelivered(PeekedRow row) {
+    return Redelivered.newBuilder()
+        .setNumber(row.message().number())
+        .setReceives(row.receivesHere())
+        .setGroup(row.message().group())
+        .build();
   }
 
   private static List<PeekedRow> one(LeaderTerm term, QueuePart part, boolean last, long beyond) {

@@ -3,59 +3,71 @@ package io.tern.node.stats;
 import io.tern.proto.console.CareReason;
 import io.tern.proto.console.Severity;
 import io.tern.proto.readings.PartReading;
+import io.tern.proto.readings.Redelivered;
+import io.tern.state.Arn;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.StatsLimits;
 import io.tern.state.queue.MoveTask;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
-/** Why a queue may need care: pure functions of its definition and a reading. */
+/**
+ * Why a queue may need care: pure functions of its definition and a reading. The overview, the
+ * commands and the metrics all ask these. They are in the order of {@link Urgency}.
+ */
 enum QueueHealthRule {
-  RETENTION("retention"),
-  DEAD_LETTERS("dead-letters"),
-  MOVE_FAILED("move-failed"),
-  NO_RECEIVER("no-receiver"),
-  FALLS_BEHIND("falls-behind"),
-  IN_FLIGHT("in-flight"),
-  DEAD_LETTER_QUEUE_GONE("dead-letter-queue-gone");
+  EXPIRING("retention", "TernMessagesExpiring"),
+  EXPIRED("retention", "TernMessagesExpired"),
+  DEAD_LETTERS("dead-letters", "TernDeadLetters"),
+  GROUP_BLOCKED("group-blocked", "TernGroupBlocked"),
+  POISON("poison-message", "TernPoisonMessage"),
+  IN_FLIGHT("in-flight", "TernInFlightLimit"),
+  NO_RECEIVER("no-receiver", "TernNoConsumers"),
+  FALLS_BEHIND("falls-behind", "TernConsumersBehind"),
+  OLD("retention", "TernMessagesOld"),
+  DEAD_LETTER_QUEUE_GONE("dead-letter-queue-gone", "TernDeadLetterQueueMissing"),
+  MOVE_FAILED("move-failed", "TernRedriveFailed"),
+  OLD_DEAD_LETTERS("dead-letters", "");
 
-  private static final List<QueueHealthRule> ALL = List.of(values());
+  static final List<QueueHealthRule> ALL = List.of(values());
   private static final int NEW_SECONDS = 3_600;
   private static final int UNASKED_SECONDS = 300;
   private static final int BEHIND_SECONDS = 600;
 
   private final String text;
+  private final String alert;
 
-  QueueHealthRule(String text) {
+  QueueHealthRule(String text, String alert) {
     this.text = text;
+    this.alert = alert;
+  }
+
+  /** As Prometheus calls it; empty if it has no alert. */
+  String alert() {
+    return alert;
   }
 
   /** The worst that any rule finds. */
   static Severity worst(QueueFacts queue, PartReading reading) {
     Severity worst = Severity.WELL;
     for (QueueHealthRule rule : ALL) {
-      Severity found = rule.severity(queue, reading);
-      worst = found.getNumber() > worst.getNumber() ? found : worst;
+      if (worst != Severity.BAD && rule.applies(queue, reading)) {
+        worst = rule.severity();
+      }
     }
     return worst;
   }
 
-  /** All that they find, in words, worst first. */
+  /** The position of the most urgent rule that applies. */
+  static long rank(QueueFacts queue, PartReading reading) {
+    return ALL.stream().takeWhile(rule -> !rule.applies(queue, reading)).count();
+  }
+
+  /** All that they find, in words, the most urgent first. */
   static List<CareReason> reasons(QueueFacts queue, PartReading reading) {
-    List<CareReason> reasons = new ArrayList<>();
-    for (QueueHealthRule rule : ALL) {
-      Severity severity = rule.severity(queue, reading);
-      if (severity != Severity.WELL) {
-        reasons.add(
-            CareReason.newBuilder()
-                .setRule(rule.text)
-                .setSeverity(severity)
-                .setText(rule.words(queue, reading, severity == Severity.BAD))
-                .build());
-      }
-    }
-    reasons.sort(Comparator.comparingInt(reason -> -reason.getSeverityValue()));
-    return reasons;
+    return ALL.stream()
+        .filter(rule -> rule.applies(queue, reading))
+        .map(rule -> rule.reason(queue, reading))
+        .toList();
   }
 
   /** Of one part: each may have the whole number in flight. */
@@ -63,67 +75,115 @@ enum QueueHealthRule {
     return inFlight * 10 > Limits.IN_FLIGHT_MESSAGES * 9L;
   }
 
-  private Severity severity(QueueFacts queue, PartReading now) {
+  boolean applies(QueueFacts queue, PartReading now) {
+    boolean hasMessages = PartStats.messages(now) > 0;
+    boolean hasGrown = PartStats.grownSeconds(now) < NEW_SECONDS;
     return switch (this) {
-      case RETENTION ->
-          level(
-              now.getExpired() > 0 || isAging(queue, now),
-              isLosing(queue, now) || now.getOldestSeconds() * 10L > queue.retentionSeconds() * 9);
-      case DEAD_LETTERS ->
-          level(
-              queue.takesDeadLetters() && PartStats.messages(now) > 0,
-              PartStats.grownSeconds(now) < NEW_SECONDS);
-      case MOVE_FAILED ->
-          level(!now.getMove().getFailure().isEmpty() && PartStats.messages(now) > 0, false);
-      case NO_RECEIVER -> level(awaitsConsumers(queue, now) && isUnasked(now), false);
+      case EXPIRING ->
+          (now.getExpired() > 0 && isAging(queue, now))
+              || now.getOldestSeconds() * 10L > queue.retentionSeconds() * 9;
+      case EXPIRED -> now.getExpired() > 0 && !isAging(queue, now);
+      case OLD -> isAging(queue, now) && !EXPIRING.applies(queue, now);
+      case DEAD_LETTERS -> queue.takesDeadLetters() && hasMessages && hasGrown;
+      case OLD_DEAD_LETTERS -> queue.takesDeadLetters() && hasMessages && !hasGrown;
+      case GROUP_BLOCKED -> hasPoison(queue, now) && Arn.isFifo(queue.name());
+      case POISON -> hasPoison(queue, now) && !Arn.isFifo(queue.name());
+      case IN_FLIGHT -> now.getCrowded();
+      case NO_RECEIVER -> awaitsConsumers(queue, now) && isUnasked(queue, now);
       case FALLS_BEHIND ->
-          level(
-              awaitsConsumers(queue, now)
-                  && !isUnasked(now)
-                  && now.getBehindSeconds() >= BEHIND_SECONDS
-                  && now.getSent() > now.getDeleted(),
-              false);
-      case IN_FLIGHT -> level(now.getCrowded(), false);
-      case DEAD_LETTER_QUEUE_GONE -> level(!queue.goneDeadLetterQueue().isEmpty(), false);
+          awaitsConsumers(queue, now) && !isUnasked(queue, now) && isBehind(queue, now);
+      case DEAD_LETTER_QUEUE_GONE -> !queue.goneDeadLetterQueue().isEmpty();
+      case MOVE_FAILED -> !now.getMove().getFailure().isEmpty() && hasMessages;
     };
+  }
+
+  private Severity severity() {
+    return this == EXPIRING || this == DEAD_LETTERS ? Severity.BAD : Severity.LOOK;
   }
 
   private static boolean isAging(QueueFacts queue, PartReading now) {
     return now.getOldestSeconds() * 2L > queue.retentionSeconds();
   }
 
-  /** Messages have expired recently, and more are about to. */
-  static boolean isLosing(QueueFacts queue, PartReading now) {
-    return now.getExpired() > 0 && isAging(queue, now);
+  /** People receive from a dead-letter queue only to look. */
+  private static boolean hasPoison(QueueFacts queue, PartReading now) {
+    return !queue.takesDeadLetters()
+        && now.getRedelivered().getReceives()
+            >= (queue.hasDeadLetterQueue()
+                ? StatsLimits.POISON_RECEIVES_WITH_REDRIVE
+                : StatsLimits.POISON_RECEIVES);
   }
 
   private static boolean awaitsConsumers(QueueFacts queue, PartReading now) {
     return now.getVisible() > 0 && !queue.takesDeadLetters();
   }
 
-  private static boolean isUnasked(PartReading now) {
-    return now.getUnaskedSeconds() >= UNASKED_SECONDS && now.getReceived() == 0;
+  private static boolean isUnasked(QueueFacts queue, PartReading now) {
+    long seconds = queue.waitSeconds() > 0 ? queue.waitSeconds() : UNASKED_SECONDS;
+    return now.getUnaskedSeconds() >= seconds && now.getReceived() == 0;
   }
 
-  private static Severity level(boolean applies, boolean isBad) {
-    if (!applies) {
-      return Severity.WELL;
+  private static boolean isBehind(QueueFacts queue, PartReading now) {
+    return queue.waitSeconds() > 0
+        ? now.getOldestSeconds() >= queue.waitSeconds()
+        : now.getBehindSeconds() >= BEHIND_SECONDS && now.getSent() > now.getDeleted();
+  }
+
+  private CareReason reason(QueueFacts queue, PartReading now) {
+    CareReason.Builder reason =
+        CareReason.newBuilder()
+            .setRule(text)
+            .setAlert(alert)
+            .setSeverity(severity())
+            .setText(words(queue, now))
+            .setAdvice(advice(queue, now.getRedelivered()));
+    if (this == POISON || this == GROUP_BLOCKED) {
+      reason
+          .setMessage(now.getRedelivered().getNumber())
+          .setPart(now.getRedelivered().getPart())
+          .setGroup(this == POISON ? "" : now.getRedelivered().getGroup());
     }
-    return isBad ? Severity.BAD : Severity.LOOK;
+    return reason.build();
+  }
+
+  private String advice(QueueFacts queue, Redelivered message) {
+    return switch (this) {
+      case EXPIRING, EXPIRED, OLD ->
+          "Start or add consumers, or increase the message retention period.";
+      case DEAD_LETTERS, OLD_DEAD_LETTERS ->
+          "View the messages to find out why they failed, fix the cause, and redrive them.";
+      case GROUP_BLOCKED, POISON ->
+          ("Fix the consumer, or move the message away, in the console or with"
+                  + " \"tern queue move-messages %s %d --part %d --in-flight --to QUEUE\"."
+                  + " Best choose a dead-letter queue; a redrive policy moves such messages by itself.")
+              .formatted(queue.name(), message.getNumber(), message.getPart());
+      case IN_FLIGHT -> "Check that consumers delete each message after processing it.";
+      case NO_RECEIVER ->
+          "Check that its consumers are running. If they run in batches, set the queue's tag tern:max-wait-seconds.";
+      case FALLS_BEHIND -> "Add consumers, or make them faster.";
+      case DEAD_LETTER_QUEUE_GONE -> "Create that queue again, or choose another one.";
+      case MOVE_FAILED -> "Start the redrive again, with a different destination if necessary.";
+    };
   }
 
   /** The text continues the name of the queue. */
-  private String words(QueueFacts queue, PartReading now, boolean isBad) {
+  private String words(QueueFacts queue, PartReading now) {
     return switch (this) {
-      case RETENTION -> retention(queue, now, isBad);
-      case DEAD_LETTERS -> deadLetters(queue, now);
+      case EXPIRING, EXPIRED, OLD -> retention(queue, now, this == EXPIRING);
+      case DEAD_LETTERS, OLD_DEAD_LETTERS -> deadLetters(queue, now);
+      case GROUP_BLOCKED -> "has a blocked message group: " + receives(now.getRedelivered());
+      case POISON -> "has a message that keeps coming back: " + receives(now.getRedelivered());
       case MOVE_FAILED -> "has a failed redrive: " + failure(now.getMove().getFailure());
       case NO_RECEIVER ->
           "has no active consumers: messages have been waiting for "
               + TextFormats.span(now.getUnaskedSeconds());
       case FALLS_BEHIND ->
-          "is falling behind: %s sent, %s deleted"
-              .formatted(TextFormats.rate(now.getSent()), TextFormats.rate(now.getDeleted()));
+          queue.waitSeconds() > 0
+              ? "is falling behind: its oldest message is "
+                  + TextFormats.span(now.getOldestSeconds())
+                  + " old"
+              : "is falling behind: %s sent, %s deleted"
+                  .formatted(TextFormats.rate(now.getSent()), TextFormats.rate(now.getDeleted()));
       case IN_FLIGHT ->
           "has "
               + TextFormats.number(now.getInFlight())
@@ -131,6 +191,11 @@ enum QueueHealthRule {
       case DEAD_LETTER_QUEUE_GONE ->
           "uses the dead-letter queue " + queue.goneDeadLetterQueue() + ", which does not exist";
     };
+  }
+
+  private static String receives(Redelivered message) {
+    return "message %d was received %s times"
+        .formatted(message.getNumber(), TextFormats.number(message.getReceives()));
   }
 
   private static String retention(QueueFacts queue, PartReading now, boolean isBad) {

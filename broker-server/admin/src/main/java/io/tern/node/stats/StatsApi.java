@@ -4,6 +4,7 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RecentClients;
 import io.tern.node.queues.QueueCounts;
+import io.tern.node.service.ResourceType;
 import io.tern.proto.console.DeniedRequest;
 import io.tern.proto.console.GetClusterMapResult;
 import io.tern.proto.console.GetOverviewResult;
@@ -253,8 +254,12 @@ public final class StatsApi {
   }
 
   CompletableFuture<Void> refreshRoutes() {
+    return refreshRoutes(ports.types());
+  }
+
+  static CompletableFuture<Void> refreshRoutes(List<ResourceType<?>> types) {
     return CompletableFuture.allOf(
-        ports.types().stream()
+        types.stream()
             .map(type ->
                 type.routes() == null
                     ? CompletableFuture.completedFuture(null)

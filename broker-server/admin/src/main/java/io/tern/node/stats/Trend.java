@@ -3,9 +3,12 @@ package io.tern.node.stats;
 import io.tern.node.metrics.QueueFlow;
 import io.tern.node.metrics.RecentCount;
 import io.tern.proto.readings.PartReading;
+import io.tern.proto.readings.Redelivered;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueGauge;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,11 @@ final class Trend {
   private String deadLetterSource = "";
   private int deadLetterReceives;
 
+  /** The number of a message that was received often and has not been looked at; 0 for none. */
+  private long suspect;
+
+  private @Nullable Redelivered redelivered;
+
   Trend(long nowMillis) {
     begunMillis = nowMillis;
     stirredMillis = nowMillis;
@@ -70,8 +78,11 @@ final class Trend {
     long before = messages;
     messages = messages(gauge);
     needsLook |= messages != before || flow.sent() + flow.received() + flow.deleted() > 0;
+    suspect = flow.redelivered() == 0 ? suspect : flow.redelivered();
     if (messages == 0) {
       needsLook = false;
+      suspect = 0;
+      redelivered = null;
       firstSentMillis = NEVER;
       grownMillis = NEVER;
       ageMillis = 0;
@@ -81,7 +92,10 @@ final class Trend {
     if (stirs(gauge, flow)) {
       stirredMillis = nowMillis;
     }
-    if (gauge == null || gauge.visible() == 0 || flow.received() + flow.emptyReceives() > 0) {
+    // Consumers that hold messages are at work, however long they take.
+    if (gauge == null
+        || gauge.visible() == 0
+        || gauge.inFlight() + flow.received() + flow.emptyReceives() > 0) {
       wasAsked = true;
       askedMillis = nowMillis;
     }
@@ -127,6 +141,24 @@ final class Trend {
     grownMillis = Math.max(grownMillis, sentMillis);
   }
 
+  /**
+   * Keeps to one message that is received again and again, until it is gone or another is received
+   * far more often.
+   *
+   * @param lookUp finds a message by its number, if it is still there and was received often
+   */
+  void findRedelivered(LongFunction<Optional<Redelivered>> lookUp) {
+    long known = redelivered == null ? firstNumber : redelivered.getNumber();
+    Optional<Redelivered> before = lookUp.apply(known);
+    int receives = before.map(Redelivered::getReceives).orElse(0);
+    redelivered =
+        (suspect == 0 || suspect == known ? before : lookUp.apply(suspect))
+            .filter(other -> other.getReceives() > 2 * receives)
+            .or(() -> before)
+            .orElse(null);
+    suspect = 0;
+  }
+
   /** Its newest message came then; from that queue if it is a dead letter. */
   void foundLast(long cameMillis, String source, int receives) {
     hasSeenLast = true;
@@ -168,6 +200,9 @@ final class Trend {
           .setGrownSeconds(seconds(nowMillis - grownMillis))
           .setDeadLetterSource(deadLetterSource)
           .setDeadLetterReceives(deadLetterReceives);
+    }
+    if (redelivered != null) {
+      reading.setRedelivered(redelivered);
     }
     PartStats.setMove(reading, gauge.tasks());
   }

@@ -53,17 +53,19 @@ class ConnectorViewsTest {
   @CsvSource({
     "true, TernNotificationsLost, LOOK, The topic events has lost",
     "true, TernNoLeader, BAD, Condition",
+    "true, TernNodeAway, LOOK, Condition",
+    "true, TernDiskFillsUp, BAD, Condition",
     "false, TernRecordsDiscarded, LOOK, Condition",
     "false, TernDiskSlow, LOOK, The pump stuck is failing."
   })
-  void lossComesFirstUnlessTheClusterIsDown(
+  void lossComesFirstUnlessTheClusterIsInTrouble(
       boolean withTopics, String alert, String severity, String headline)
       throws TextFormat.ParseException {
     GetOverviewResult queues =
         TextFormat.parse(
             """
             sentence: 'Condition' conditions { name: '%s' severity: %s sentence: 'Condition' }
-            care { name: 'dead' severity: BAD reasons { rule: 'dead-letters' } }
+            care { name: 'dead' severity: BAD reasons { alert: 'TernDeadLetters' } }
             """
                 .formatted(alert, severity),
             GetOverviewResult.class);
@@ -75,6 +77,8 @@ class ConnectorViewsTest {
     assertThat(all.getSentence()).startsWith(headline);
     assertThat(all.getAboutFirstProblem()).isEqualTo(!headline.equals("Condition"));
     assertThat(all.getProblemsList()).extracting(Place::getName).endsWith("stuck", "dead");
+    assertThat(all.getConditions(0).getRepeatedCause())
+        .isEqualTo(alert.equals("TernNotificationsLost"));
   }
 
   private static Stream<String> links(GetTopologyResult graph) {

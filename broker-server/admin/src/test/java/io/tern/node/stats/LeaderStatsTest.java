@@ -11,6 +11,7 @@ import io.tern.proto.readings.PartReading;
 import io.tern.proto.readings.Reading;
 import io.tern.proto.readings.RecallQuestion;
 import io.tern.proto.readings.Recollection;
+import io.tern.proto.readings.Redelivered;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
@@ -18,9 +19,11 @@ import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.queue.QueueGauge;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -125,7 +128,7 @@ class LeaderStatsTest {
     Trend trend = new Trend(0);
     PartReading.Builder told = PartReading.newBuilder();
     for (long now = 5_000; now <= 600_000; now += 5_000) {
-      trend.note(gauge(0, now), new QueueFlow(3, 0, 0, now <= 300_000 ? 2 : 0, 0, 2, 0, 0), now);
+      trend.note(gauge(0, now), new QueueFlow(3, 0, 0, now <= 300_000 ? 2 : 0, 0, 2, 0, 0, 0), now);
       trend.foundFirst(1, now / 2);
       trend.tell(told, gauge(0, now), now);
     }
@@ -137,7 +140,7 @@ class LeaderStatsTest {
                 told.getUnaskedSeconds(),
                 told.getBehindSeconds()))
         .containsExactly(36, 24, 300, 300, 600);
-    trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, 99, 0, 99, 0, 0), 605_000);
+    trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, 99, 0, 99, 0, 0, 0), 605_000);
     trend.tell(told, gauge(0, 1), 605_000);
     assertThat(told.getUnaskedSeconds() + told.getBehindSeconds()).isZero();
   }
@@ -148,13 +151,57 @@ class LeaderStatsTest {
     PartReading.Builder told = PartReading.newBuilder();
     List<Integer> unasked = new ArrayList<>();
     for (long now : new long[] {5_000, 60_000, 65_000}) {
-      trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, now == 65_000 ? 1 : 0, 0, 0, 0, 0), now);
+      trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, now == 65_000 ? 1 : 0, 0, 0, 0, 0, 0), now);
       trend.foundFirst(1, -1_800_000);
       trend.tell(told, gauge(0, 1), now);
       unasked.add(told.getUnaskedSeconds());
     }
 
     assertThat(unasked).containsExactly(5, 1_860, 0);
+  }
+
+  @Test
+  void aConsumerThatHoldsAMessageForHoursIsStillThere() {
+    Trend trend = new Trend(0);
+    PartReading.Builder told = PartReading.newBuilder();
+    QueueGauge held =
+        new QueueGauge(new QueueId(0), 1, 9, 1, 0, Long.MAX_VALUE, 0, 0, false, 0, 0, List.of());
+    trend.note(held, QueueFlow.NONE, 7_200_000);
+    trend.tell(told, held, 7_200_000);
+    assertThat(told.getUnaskedSeconds()).isZero();
+  }
+
+  @Test
+  void aTrendKeepsToOnePoisonMessageUntilItIsGone() {
+    Trend trend = new Trend(0);
+    Map<Long, Integer> receives = new HashMap<>(Map.of(70L, 6, 80L, 7));
+    List<Long> named = new ArrayList<>();
+    for (long suspect : new long[] {70, 80, 0, 80, 0}) {
+      trend.note(gauge(0, 99), new QueueFlow(0, 0, 0, 1, 0, 0, 0, 0, suspect), 0);
+      trend.findRedelivered(number ->
+          Optional.ofNullable(receives.get(number))
+              .map(count -> Redelivered.newBuilder().setNumber(number).setReceives(count).build()));
+      PartReading.Builder told = PartReading.newBuilder();
+      trend.tell(told, gauge(0, 99), 0);
+      named.add(told.getRedelivered().getNumber());
+      if (named.size() >= 3) {
+        receives.remove(named.getLast());
+      }
+    }
+    assertThat(named).containsExactly(70L, 70L, 70L, 80L, 0L);
+  }
+
+  @Test
+  void aChartHasAGapWhileAPartitionHasNoLeader() {
+    read(190);
+    led.withoutLeader(Set.of(new PartitionId(1)));
+    readAsFollower(0, 0);
+    led.withoutLeader(Set.of());
+    read(190);
+    Recollection past = led.recall(RecallQuestion.newBuilder().addQueues(0).build());
+    Series series = HistoryMerger.ofQueue(List.of(past), new QueueId(0), 720, millis);
+    assertThat(series.getVisibleList()).containsExactly(190L, 0L, 190L);
+    assertThat(series.getGapsList()).containsExactly(1);
   }
 
   @Test
@@ -200,7 +247,7 @@ class LeaderStatsTest {
   }
 
   private Reading readAsFollower(int queue, long sent) {
-    QueueFlow flow = new QueueFlow(sent, 0, 0, 0, 0, 0, 0, 0);
+    QueueFlow flow = new QueueFlow(sent, 0, 0, 0, 0, 0, 0, 0, 0);
     return reading(() -> led.saw(queue(queue), queue(queue).part(0), null, flow));
   }
 

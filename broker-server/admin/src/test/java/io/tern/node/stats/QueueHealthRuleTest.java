@@ -17,10 +17,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QueueHealthRuleTest {
   private static final Map<String, QueueFacts> QUEUES =
       Map.of(
-          "plain", new QueueFacts(345_600, false, false, "", ""),
-          "dead", new QueueFacts(345_600, true, false, "", ""),
-          "of topic", new QueueFacts(345_600, true, true, "topic news", ""),
-          "orphan", new QueueFacts(345_600, false, false, "", "old"));
+          "plain",
+          new QueueFacts("q", 345_600, 0, false, false, false, "", ""),
+          "fifo",
+          new QueueFacts("q.fifo", 345_600, 0, false, false, false, "", ""),
+          "redriven",
+          new QueueFacts("q", 345_600, 0, true, false, false, "", ""),
+          "nightly",
+          new QueueFacts("q", 345_600, 90_000, false, false, false, "", ""),
+          "urgent",
+          new QueueFacts("q", 345_600, 10, false, false, false, "", ""),
+          "dead",
+          new QueueFacts("q", 345_600, 0, false, true, false, "", ""),
+          "of topic",
+          new QueueFacts("q", 345_600, 0, false, true, true, "topic news", ""),
+          "orphan",
+          new QueueFacts("q", 345_600, 0, true, false, false, "", "old"));
 
   /** Parts of a spread queue have a plus between them. */
   @ParameterizedTest
@@ -52,6 +64,14 @@ class QueueHealthRuleTest {
           plain    | in_flight: 108001 crowded: true | LOOK | has 108,001 messages in flight, close to the limit at which receives stop
           orphan   | visible: 0 | LOOK | uses the dead-letter queue old, which does not exist
           plain    | visible: 1 move { failure: 'AWS.SimpleQueueService.NonExistentQueue' } | LOOK | has a failed redrive: the destination queue does not exist
+          plain    | in_flight: 1 redelivered { number: 7 receives: 5 } + visible: 3 | LOOK | has a message that keeps coming back: message 7 was received 5 times
+          fifo     | visible: 9 redelivered { number: 7 receives: 5 group: 'g' } | LOOK | has a blocked message group: message 7 was received 5 times
+          redriven | visible: 1 redelivered { number: 7 receives: 19 } | WELL |
+          redriven | visible: 1 redelivered { number: 7 receives: 20 } | LOOK | has a message that keeps coming back: message 7 was received 20 times
+          dead     | visible: 1 grown_seconds: 3600 redelivered { number: 7 receives: 9 } | LOOK | has 1 dead letter; it arrived 1 h ago
+          nightly  | visible: 9 unasked_seconds: 86400 oldest_seconds: 86400 sent: 5 behind_seconds: 86400 | WELL |
+          nightly  | visible: 9 unasked_seconds: 90000 oldest_seconds: 90000 | LOOK | has no active consumers: messages have been waiting for 1 d 1 h
+          urgent   | visible: 9 oldest_seconds: 10 deleted: 60 received: 60 | LOOK | is falling behind: its oldest message is 10 s old
           plain    | move { failure: 'CouldNotDetermineMessageSource' } | WELL |
           """)
   void theFirstSentenceTellsTheWorstReason(

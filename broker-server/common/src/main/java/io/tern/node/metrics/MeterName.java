@@ -98,6 +98,8 @@ public enum MeterName implements MetricName {
   RECEIVED("sqs_number_of_messages_received", "Messages returned to consumers"),
   EMPTY_RECEIVES("sqs_number_of_empty_receives", "Receives that returned no messages"),
   DELETED("sqs_number_of_messages_deleted", "Successful deletes, including repeats"),
+  EXPIRED("sqs_number_of_messages_expired", "Messages that reached the end of their retention"),
+  QUEUE_CONDITION("tern_queue_condition", "1 while a queue has the condition of that alert"),
 
   // Of connectors; their other meters are in their services.
   BACKLOG_THROTTLED("tern_backlog_throttled", "1 while a queue or topic is throttled for its size"),
@@ -170,7 +172,7 @@ public enum MeterName implements MetricName {
       "Seconds since the oldest attempted but undelivered message was published");
 
   /** Stands for all that have no series of their own; no queue or topic can be called so. */
-  static final String OTHERS = "(others)";
+  public static final String OTHERS = "(others)";
 
   private final String text;
   private final String description;

@@ -8,6 +8,7 @@ package io.tern.node.metrics;
  * @param deleted deletions that succeeded, repeated ones too
  * @param expired messages that reached the end of their retention period
  * @param deadLetters messages that left for the dead-letter queue
+ * @param redelivered the number of a message that has been received many times; 0 for none
  */
 public record QueueFlow(
     long sent,
@@ -17,10 +18,11 @@ public record QueueFlow(
     long emptyReceives,
     long deleted,
     long expired,
-    long deadLetters) {
+    long deadLetters,
+    long redelivered) {
 
   /** Nothing. */
-  public static final QueueFlow NONE = new QueueFlow(0, 0, 0, 0, 0, 0, 0, 0);
+  public static final QueueFlow NONE = new QueueFlow(0, 0, 0, 0, 0, 0, 0, 0, 0);
 
   public QueueFlow plus(QueueFlow other) {
     return new QueueFlow(
@@ -31,6 +33,7 @@ public record QueueFlow(
         emptyReceives + other.emptyReceives,
         deleted + other.deleted,
         expired + other.expired,
-        deadLetters + other.deadLetters);
+        deadLetters + other.deadLetters,
+        Math.max(redelivered, other.redelivered));
   }
 }

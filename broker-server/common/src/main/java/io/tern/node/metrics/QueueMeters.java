@@ -60,6 +60,7 @@ public final class QueueMeters {
     values.add(MeterName.RECEIVED.count(queue.flow().received()));
     values.add(MeterName.EMPTY_RECEIVES.count(queue.flow().emptyReceives()));
     values.add(MeterName.DELETED.count(queue.flow().deleted()));
+    values.add(MeterName.EXPIRED.count(queue.flow().expired()));
     if (name.isFifo() || name.equals(OTHERS)) {
       values.add(MeterName.DEDUPLICATED.count(queue.flow().deduplicated()));
       values.add(MeterName.GROUPS_IN_FLIGHT.sum(queue.groups().inFlight()));

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 /** However many queues there are, their series are few, and nothing that is counted gets lost. */
 class QueueMetersTest {
   private static final int QUEUES = 10_000;
-  private static final int SERIES_OF_A_QUEUE = 13;
-  private static final int SERIES_OF_OTHERS = 14;
+  private static final int SERIES_OF_A_QUEUE = 14;
+  private static final int SERIES_OF_OTHERS = 15;
 
   @Test
   void tenThousandQueuesHaveFewSeriesThatAddUp() {
@@ -87,7 +87,7 @@ class QueueMetersTest {
   private static QueueReading reading(String queue, long visible) {
     GroupsReading groups = new GroupsReading(1, 2, 3, 4, 5);
     return new QueueReading(
-        name(queue), visible, 0, 0, groups, new QueueFlow(1, 2, 3, 4, 5, 6, 0, 0));
+        name(queue), visible, 0, 0, groups, new QueueFlow(1, 2, 3, 4, 5, 6, 0, 0, 0));
   }
 
   private static Name name(String queue) {

@@ -3,6 +3,7 @@ package io.tern.node.edge;
 import com.google.protobuf.Message;
 import io.tern.proto.cloudwatch.DescribeAlarmsResult;
 import io.tern.proto.cloudwatch.MetricAlarm;
+import io.tern.proto.console.CareReason;
 import io.tern.proto.console.DeliveryFailure;
 import io.tern.proto.console.DeliveryStreamStats;
 import io.tern.proto.console.GetOverviewResult;
@@ -10,11 +11,13 @@ import io.tern.proto.console.GetSeriesResult;
 import io.tern.proto.console.GetTopologyResult;
 import io.tern.proto.console.ListDeliveryStreamStatsResult;
 import io.tern.proto.console.ListMappingStatsResult;
+import io.tern.proto.console.ListQueueFiguresResult;
 import io.tern.proto.console.ListResourcesResult;
 import io.tern.proto.console.ListRoutesResult;
 import io.tern.proto.console.ListSubscriptionFiguresResult;
 import io.tern.proto.console.MappingStats;
 import io.tern.proto.console.Place;
+import io.tern.proto.console.QueueFigures;
 import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.console.SubscriptionFigures;
@@ -42,7 +45,8 @@ final class MetricsModeFilter {
       case GetQueueAttributesResult queue ->
           queue.toBuilder().removeAttributes(QueueAttributes.POLICY).build();
       case ListSubscriptionFiguresResult list -> subscriptions(list.toBuilder());
-      case GetSeriesResult queue -> queue.toBuilder().clearClients().build();
+      case GetSeriesResult queue -> series(queue.toBuilder());
+      case ListQueueFiguresResult list -> queues(list.toBuilder());
       case GetTopologyResult topology -> places(topology.toBuilder());
       case ListDeliveryStreamStatsResult list -> deliveryStreams(list.toBuilder());
       case ListMappingStatsResult list -> mappings(list.toBuilder());
@@ -56,7 +60,24 @@ final class MetricsModeFilter {
     };
   }
 
+  private static Message series(GetSeriesResult.Builder queue) {
+    if (queue.hasQueue()) {
+      hide(queue.getQueueBuilder());
+    }
+    return queue.clearClients().build();
+  }
+
+  private static Message queues(ListQueueFiguresResult.Builder list) {
+    list.getQueuesBuilderList().forEach(MetricsModeFilter::hide);
+    return list.build();
+  }
+
   private static Message subscriptions(ListSubscriptionFiguresResult.Builder list) {
+    if (!list.getEndpoint().isEmpty()) {
+      // A search would tell whether a hidden address has subscribed.
+      return ListSubscriptionFiguresResult.newBuilder().setTopic(list.getTopic()).build();
+    }
+    list.clearFailures();
     for (SubscriptionFigures.Builder each : list.getSubscriptionsBuilderList()) {
       if (each.getSubscribers() == 0) {
         each.setEndpoint(endpoint(each.getEndpoint()));
@@ -73,7 +94,12 @@ final class MetricsModeFilter {
 
   private static Message problems(GetOverviewResult.Builder overview) {
     overview.getProblemsBuilderList().forEach(MetricsModeFilter::hide);
+    overview.getCareBuilderList().forEach(MetricsModeFilter::hide);
     return overview.build();
+  }
+
+  private static void hide(QueueFigures.Builder queue) {
+    queue.getReasonsBuilderList().forEach(CareReason.Builder::clearGroup);
   }
 
   private static void hide(Place.Builder place) {

@@ -60,8 +60,11 @@ class AlertTest {
             Stream.concat(
                     Stream.of(Alert.values())
                         .map(each -> each.text() + " " + each.about("", "").getSeverity()),
-                    Stream.concat(Alert.RULES.stream(), ofServices.stream())
-                        .map(rule -> rule.name() + " LOOK"))
+                    Stream.concat(
+                            Stream.concat(Alert.RULES.stream(), ofServices.stream())
+                                .map(AlertRule::name),
+                            ofQueues())
+                        .map(name -> name + " LOOK"))
                 .toList());
     assertThat(alerts)
         .contains(
@@ -77,6 +80,21 @@ class AlertTest {
             "behind_seconds{NODES}) > " + NodeAlerts.LOG_ARCHIVE_SECONDS + "\n  for: 5m",
             "tern_raft_term{NODES}[15m])) > " + NodeAlerts.ELECTIONS + "\n",
             "tern_certificate_expiry_seconds{NODES} < " + NodeAlerts.CERTIFICATE_DAYS + " * 86400");
+  }
+
+  @Test
+  void prometheusListsTheAlertsInTheOrderOfTheOverview() {
+    assertThat(Pattern.compile("- alert: (\\w+)").matcher(alerts).results().map(it -> it.group(1)))
+        .startsWith(Urgency.ALERTS.toArray(String[]::new));
+    assertThat(ofQueues())
+        .allSatisfy(name ->
+            assertThat(alerts)
+                .containsPattern(
+                    "- alert: " + name + "\n.*tern_queue_condition.*\"" + name + "\""));
+  }
+
+  private static Stream<String> ofQueues() {
+    return QueueHealthRule.ALL.stream().map(QueueHealthRule::alert).filter(name -> !name.isEmpty());
   }
 
   @ParameterizedTest

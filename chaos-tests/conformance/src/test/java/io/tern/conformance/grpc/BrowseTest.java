@@ -103,6 +103,20 @@ class BrowseTest {
   }
 
   @Test
+  void aMessageInFlightLeavesOnRequestAndTheOthersStayWithTheirConsumer() {
+    String url = fifo(Map.of());
+    String other = fifo(Map.of());
+    send(url, "a1", "a2", "b1");
+    assertThat(receive(url, 10, 600)).hasSize(3);
+
+    assertThat(takeOut(out(url, other, 2L).setInFlight(true)).getTakenList()).isEmpty();
+    assertThat(takeOut(out(url, other, 1L).setInFlight(true)).getTakenList()).containsExactly(1L);
+
+    assertThat(numbers(in(url).setState(State.IN_FLIGHT))).containsExactly(2L, 3L);
+    await().atMost(WITHIN).until(() -> receive(other, 10, 600).equals(List.of("a1")));
+  }
+
+  @Test
   void whatMakesNoSenseIsRefused() {
     String url = service.newQueue("browse-refused");
     for (BrowseMessagesRequest.Builder request :

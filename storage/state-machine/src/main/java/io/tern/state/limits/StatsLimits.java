@@ -46,6 +46,15 @@ public final class StatsLimits {
 
   public static final long AGE_LOOKS_MILLIS = 100;
 
+  /** Receives after which a message that is still in its queue counts as a poison message. */
+  public static final int POISON_RECEIVES = 5;
+
+  /** The same in a queue whose dead-letter queue will take the message in the end. */
+  public static final int POISON_RECEIVES_WITH_REDRIVE = 20;
+
+  /** Queues that a node's metrics name for each condition. */
+  public static final int METERED_CONDITIONS = 100;
+
   /** Idle queues that are found to need care because their dead-letter queue is gone. */
   public static final int ORPHANED_QUEUES = 1_000;
 

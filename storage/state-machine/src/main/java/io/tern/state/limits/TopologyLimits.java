@@ -29,6 +29,12 @@ public final class TopologyLimits {
   /** Characters that are kept of what was said about a failed delivery. */
   public static final int FAILURE_CHARACTERS = 200;
 
+  /** Recipients whose last failure a node remembers, of all topics together. */
+  public static final int FAILED_RECIPIENTS = 10_000;
+
+  /** Those that a topic's page lists. */
+  public static final int FAILED_RECIPIENTS_SHOWN = 20;
+
   /** How long a look waits for another node before it answers with what it has. */
   public static final long PATIENCE_MILLIS = 500;
 

@@ -8,6 +8,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
+import org.apache.ratis.protocol.exceptions.ReadIndexException;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what Ratis throws or answers into a {@link RaftFailure}. */
@@ -71,6 +72,7 @@ public final class RaftErrors {
   private static boolean isAboutLeadership(@Nullable Throwable cause) {
     return cause instanceof NotLeaderException
         || cause instanceof LeaderNotReadyException
+        || cause instanceof ReadIndexException
         || cause instanceof LeaderSteppingDownException;
   }
 

@@ -142,6 +142,10 @@ public final class DeliveryTask implements LeaderTask, QueueListener, TopicListe
                     question.getWithSeries()
                         ? read.toBuilder()
                             .setSeries(ports.traffic().series(new TopicId(topic)))
+                            .addAllFailures(
+                                ports
+                                    .traffic()
+                                    .failures(new TopicId(topic), question.getEndpoint()))
                             .build()
                         : read)
                 .ifPresent(read -> answer.putTopics(topic, read));

@@ -2,9 +2,13 @@ package io.tern.node.delivery;
 
 import io.tern.node.config.WallClock;
 import io.tern.node.outbound.Outcome;
+import io.tern.node.queues.ReceivedNotification;
+import io.tern.proto.console.RecipientFailure;
+import io.tern.proto.content.TopicMessage;
 import io.tern.proto.peer.DeliveryReading;
 import io.tern.state.limits.TopologyLimits;
 import io.tern.topics.policy.Protocol;
+import java.util.UUID;
 
 /** The last attempt of a subscription that failed in this term; {@link Settlement} tells it. */
 final class LastFailure {
@@ -32,6 +36,24 @@ final class LastFailure {
               failure("its address is not allowed by --delivery-allow", reason, clock);
         };
     return last;
+  }
+
+  static RecipientFailure ofRecipient(
+      DeliveryTarget to,
+      ReceivedNotification message,
+      Outcome outcome,
+      boolean isLast,
+      WallClock clock) {
+    DeliveryReading failure = new LastFailure().ended(to.protocol(), outcome, clock);
+    TopicMessage body = message.content().getMessage();
+    return RecipientFailure.newBuilder()
+        .setEndpoint(to.subscription().endpoint())
+        .setMessageId(new UUID(body.getIdHigh(), body.getIdLow()).toString())
+        .setFailure(failure.getFailure())
+        .setDetail(failure.getDetail())
+        .setFailedMillis(failure.getFailureMillis())
+        .setRetrying(!isLast)
+        .build();
   }
 
   synchronized DeliveryReading read() {

@@ -18,6 +18,8 @@ import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.Reply;
 import io.tern.state.TopicCommand;
+import io.tern.state.catalogue.DirectMessages;
+import io.tern.state.catalogue.SubscriberLists;
 import io.tern.state.limits.BroadcastLimits;
 import io.tern.topics.envelope.TextOf;
 import io.tern.topics.policy.Protocol;
@@ -181,6 +183,9 @@ final class Settlement {
       meters.delivered();
     }
     ports.metrics().sample(SnsMetrics.DELIVERED, to.topic().topic());
+    if (isRecipient(to)) {
+      ports.traffic().reachedRecipient(to.topic().topic(), to.subscription().endpoint());
+    }
     tell(to, message, outcome, true);
   }
 
@@ -198,6 +203,13 @@ final class Settlement {
     }
     if (!(outcome instanceof Outcome.Undeliverable)) {
       ports.traffic().failed(to.topic().topic());
+    }
+    if (isRecipient(to)) {
+      ports
+          .traffic()
+          .recipientFailed(
+              to.topic().topic(),
+              LastFailure.ofRecipient(to, message, outcome, isLast, ports.clock()));
     }
     if (isLast || to.protocol().endpointClass() == EndpointClass.HTTP) {
       if (meters != null) {
@@ -275,8 +287,17 @@ final class Settlement {
     return direct.isEmpty() ? to.subscription().endpoint() : direct;
   }
 
+  /** A phone, a device or a mail address that has subscribed. */
+  private static boolean isRecipient(DeliveryTarget to) {
+    return SubscriberLists.takes(to.protocol().text())
+        && !DirectMessages.isTheirs(to.topic().name());
+  }
+
   private void countLoss(DeliveryTarget to, String reason) {
     ports.traffic().lost(to.topic().topic());
+    if (isRecipient(to)) {
+      ports.traffic().lostRecipient(to.topic().topic());
+    }
     ports.drops().undelivered(Arn.of(to.topic().name()), to.subscription().subscription(), reason);
   }
 

@@ -26,20 +26,26 @@ record HomeStats(SubscriptionMirror mirror, HomeAnswer all) {
   /**
    * Asks each home once. Never fails: a leader that is silent, or older, has said nothing.
    *
-   * @param topics if it is only one, the answer has its last hour too
+   * @param topics if it is only one, the answer has its last hour and its failures too
    * @param subscriptions of those topics
+   * @param endpoint the only recipient whose failure is wanted; empty for the latest
    */
   static CompletableFuture<HomeStats> ask(
       TopicConsoleApi.Ports ports,
       Collection<TopicDefinition> topics,
-      Collection<SubscriptionDefinition> subscriptions) {
+      Collection<SubscriptionDefinition> subscriptions,
+      String endpoint) {
     SubscriptionMirror mirror = ports.mirror().subscriptions();
     Map<PartitionId, HomeQuestion.Builder> byHome = new HashMap<>();
     Map<TopicId, HomeQuestion.Builder> byTopic = new HashMap<>();
     for (TopicDefinition topic : topics) {
       HomeQuestion.Builder question =
           byHome.computeIfAbsent(
-              topic.partition(), _ -> HomeQuestion.newBuilder().setWithSeries(topics.size() == 1));
+              topic.partition(),
+              _ ->
+                  HomeQuestion.newBuilder()
+                      .setWithSeries(topics.size() == 1)
+                      .setEndpoint(endpoint));
       byTopic.put(topic.topic(), question.addTopics(topic.topic().number()));
     }
     for (SubscriptionDefinition subscription : subscriptions) {

@@ -13,9 +13,11 @@ import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.Limits;
 import io.tern.topics.policy.ArnChecks;
+import io.tern.topics.policy.Protocol;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** ListTopicFigures and ListSubscriptionFigures: a page of the mirror, and what its homes say. */
 record TopicStatsApi(
@@ -43,7 +45,7 @@ record TopicStatsApi(
             request.getContains(),
             request.getPage());
     var result = ListTopicFiguresResult.newBuilder().setMatching(page.matching());
-    return HomeStats.ask(ports, page.rows(), List.of())
+    return HomeStats.ask(ports, page.rows(), List.of(), "")
         .thenApplyAsync(
             readings -> {
               VisibleTopics sight = sights.apply(caller);
@@ -63,30 +65,58 @@ record TopicStatsApi(
             .nearlyUpToDate()
             .thenCompose(_ -> directory.find(caller, name))
             .thenComposeAsync(
-                topic -> subscriptions(caller, topic, request.getPage()), ports.pool()));
+                topic ->
+                    rows(topic, request.getEndpoint())
+                        .thenComposeAsync(
+                            rows -> subscriptions(caller, topic, request, rows), ports.pool()),
+                ports.pool()));
+  }
+
+  private CompletableFuture<List<SubscriptionDefinition>> rows(
+      TopicDefinition topic, String endpoint) {
+    if (endpoint.isEmpty()) {
+      return CompletableFuture.completedFuture(ListViews.rows(directory.subscriptions(topic)));
+    }
+    return ports
+        .mirror()
+        .recipients()
+        .read(() ->
+            Stream.of(Protocol.values())
+                .flatMap(each -> directory.subscription(topic, each.text(), endpoint).stream())
+                // A match must not confirm the guess of a password.
+                .filter(each -> ListViews.name(each).equals(endpoint))
+                .toList());
   }
 
   private CompletableFuture<ListSubscriptionFiguresResult> subscriptions(
-      Caller caller, TopicDefinition topic, int number) {
-    List<SubscriptionDefinition> all = ListViews.rows(directory.subscriptions(topic));
-    List<SubscriptionDefinition> page = Page.of(all, number).rows();
-    return HomeStats.ask(ports, List.of(topic), page)
+      Caller caller,
+      TopicDefinition topic,
+      ListSubscriptionFiguresRequest request,
+      List<SubscriptionDefinition> rows) {
+    List<SubscriptionDefinition> page = Page.of(rows, request.getPage()).rows();
+    return HomeStats.ask(ports, List.of(topic), page, request.getEndpoint())
         .thenApplyAsync(
             readings -> {
               VisibleTopics sight = sights.apply(caller);
-              var result = ListSubscriptionFiguresResult.newBuilder().setRows(all.size());
+              var result =
+                  ListSubscriptionFiguresResult.newBuilder()
+                      .setRows(rows.size())
+                      .setEndpoint(request.getEndpoint())
+                      .addAllFailures(sight.failures(topic, readings));
               page.forEach(each -> result.addSubscriptions(sight.figures(topic, each, readings)));
               readings
                   .of(topic)
                   .filter(TopicReading::hasSeries)
                   .filter(_ -> sight.may("sns:GetTopicAttributes", topic))
-                  .ifPresent(reading ->
-                      result.setSeries(
-                          reading.getSeries())); // Whoever may list them can count them.
+                  .ifPresent(reading -> result.setSeries(reading.getSeries()));
+              // Whoever may list them can count them.
               return result
                   .setTopic(
                       sight.figures(topic, readings).toBuilder()
-                          .setSubscriptions(all.stream().mapToInt(ListViews::count).sum()))
+                          .setSubscriptions(
+                              directory.subscriptions(topic).stream()
+                                  .mapToInt(ListViews::count)
+                                  .sum()))
                   .build();
             },
             ports.pool());

@@ -79,7 +79,7 @@ record TopologyApi(
         ports.mirror().find(name).ifPresent(queues::add);
       }
     }
-    return HomeStats.ask(ports, found.topics().values(), found.endpoints().values())
+    return HomeStats.ask(ports, found.topics().values(), found.endpoints().values(), "")
         .thenCombineAsync(
             ports.queues().of(caller, queues),
             (readings, counts) -> new Drawing(caller, sight, found, readings, counts).result(),
@@ -120,7 +120,7 @@ record TopologyApi(
               .setName(figures.getName());
       if (figures.getLost() > 0) {
         String note = String.format(Locale.ROOT, "%,d lost in the last hour", figures.getLost());
-        place.setSeverity(Severity.BAD).setNote(note);
+        place.setSeverity(figures.getLostFew() ? Severity.LOOK : Severity.BAD).setNote(note);
       }
       return figures.getUnknown() ? place : place.setCount(figures.getPublished());
     }

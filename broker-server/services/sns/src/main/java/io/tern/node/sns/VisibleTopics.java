@@ -4,6 +4,7 @@ import io.tern.node.access.AccessRequest;
 import io.tern.node.api.Caller;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.SubscriptionMirror;
+import io.tern.proto.console.RecipientFailure;
 import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.SubscriptionFigures;
 import io.tern.proto.console.TopicFigures;
@@ -19,6 +20,7 @@ import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.SubscriptionAttributes;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,6 +30,9 @@ import java.util.Optional;
  */
 final class VisibleTopics {
   private record Asked(String action, TopicId topic) {}
+
+  /** One lost recipient among so many is routine. */
+  private static final int FEW = 20;
 
   private final Caller caller;
   private final RequestAuthorizer authorizer;
@@ -129,7 +134,22 @@ final class VisibleTopics {
         .setFilteredOut(reading.getFilteredOut())
         .setFailed(reading.getFailed())
         .setLost(reading.getLost())
+        .setLostFew(
+            reading.getLost() == reading.getLostRecipients()
+                && reading.getLost() * FEW <= reading.getLost() + reading.getReachedRecipients())
         .build();
+  }
+
+  /** The gateway's own words are for those who may read its answers: see {@link #readsAnswers}. */
+  List<RecipientFailure> failures(TopicDefinition topic, HomeStats readings) {
+    boolean readsAnswers =
+        isOwn(topic.name())
+            && may("sns:Subscribe", topic)
+            && authorizer.allows(caller, "tern:DescribeCluster");
+    return readings.of(topic).filter(_ -> readsSubscriptions(topic)).stream()
+        .flatMap(reading -> reading.getFailuresList().stream())
+        .map(failure -> readsAnswers ? failure : failure.toBuilder().clearDetail().build())
+        .toList();
   }
 
   SubscriptionFigures figures(

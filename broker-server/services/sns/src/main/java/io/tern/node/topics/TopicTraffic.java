@@ -2,6 +2,7 @@ package io.tern.node.topics;
 
 import io.tern.node.config.WallClock;
 import io.tern.node.metrics.RecentCount;
+import io.tern.proto.console.RecipientFailure;
 import io.tern.proto.console.TopicSeries;
 import io.tern.proto.peer.TopicReading;
 import io.tern.state.TopicId;
@@ -9,6 +10,7 @@ import io.tern.state.limits.StatsLimits;
 import io.tern.state.limits.TopologyLimits;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -22,12 +24,19 @@ public final class TopicTraffic {
   private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
   private record Counts(
-      RecentCount published, RecentCount filteredOut, RecentCount failed, RecentCount lost) {
+      RecentCount published,
+      RecentCount filteredOut,
+      RecentCount failed,
+      RecentCount lost,
+      RecentCount reachedRecipients,
+      RecentCount lostRecipients) {
     Counts(long nowNanos) {
       this(
           new RecentCount(MINUTE_NANOS, nowNanos),
           new RecentCount(MINUTE_NANOS, nowNanos),
           new RecentCount(MINUTE_NANOS, nowNanos),
+          new RecentCount(HOUR_NANOS, nowNanos),
+          new RecentCount(HOUR_NANOS, nowNanos),
           new RecentCount(HOUR_NANOS, nowNanos));
     }
 
@@ -37,6 +46,8 @@ public final class TopicTraffic {
           .setFilteredOut(filteredOut.sum(nowNanos))
           .setFailed(failed.sum(nowNanos))
           .setLost(lost.sum(nowNanos))
+          .setReachedRecipients(reachedRecipients.sum(nowNanos))
+          .setLostRecipients(lostRecipients.sum(nowNanos))
           .build();
     }
   }
@@ -48,6 +59,7 @@ public final class TopicTraffic {
    */
   private final LinkedHashMap<TopicId, TopicHistory> histories = new LinkedHashMap<>();
 
+  private final RecipientFailures failures = new RecipientFailures();
   private final WallClock clock;
   private long sweptNanos;
 
@@ -74,6 +86,28 @@ public final class TopicTraffic {
   /** A delivery was given up, and no dead-letter queue takes it. */
   public void lost(TopicId topic) {
     count(topic, 0, 0, 0, 1);
+  }
+
+  /** A text, a push or an email has arrived. */
+  public synchronized void reachedRecipient(TopicId topic, String endpoint) {
+    long now = clock.monotonicNanos();
+    counts(topic, now).ifPresent(counts -> counts.reachedRecipients().add(1, now));
+    failures.reached(topic, endpoint);
+  }
+
+  /** What has just been counted as {@link #lost} was a text, a push or an email. */
+  public synchronized void lostRecipient(TopicId topic) {
+    long now = clock.monotonicNanos();
+    counts(topic, now).ifPresent(counts -> counts.lostRecipients().add(1, now));
+  }
+
+  public synchronized void recipientFailed(TopicId topic, RecipientFailure failure) {
+    failures.failed(topic, failure);
+  }
+
+  /** See {@link RecipientFailures#of}. */
+  public synchronized List<RecipientFailure> failures(TopicId topic, String endpoint) {
+    return failures.of(topic, endpoint);
   }
 
   /** Empty where there was no room to count it. */
@@ -109,18 +143,20 @@ public final class TopicTraffic {
     if (history != null) {
       history.add(published, filteredOut, failed, now);
     }
-    Counts counts = topics.get(topic);
-    if (counts == null) {
-      if (!hasRoom(now)) {
-        return;
-      }
-      counts = new Counts(now);
-      topics.put(topic, counts);
+    counts(topic, now)
+        .ifPresent(counts -> {
+          counts.published().add(published, now);
+          counts.filteredOut().add(filteredOut, now);
+          counts.failed().add(failed, now);
+          counts.lost().add(lost, now);
+        });
+  }
+
+  private Optional<Counts> counts(TopicId topic, long now) {
+    if (!topics.containsKey(topic) && hasRoom(now)) {
+      topics.put(topic, new Counts(now));
     }
-    counts.published().add(published, now);
-    counts.filteredOut().add(filteredOut, now);
-    counts.failed().add(failed, now);
-    counts.lost().add(lost, now);
+    return Optional.ofNullable(topics.get(topic));
   }
 
   /** Quiet topics are forgotten only when their room is needed, and once a minute at most. */

@@ -3,6 +3,7 @@ package io.tern.node.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.node.config.WallClock;
+import io.tern.proto.console.RecipientFailure;
 import io.tern.proto.peer.TopicReading;
 import io.tern.state.TopicId;
 import io.tern.state.limits.TopologyLimits;
@@ -34,6 +35,25 @@ class TopicTrafficTest implements WallClock {
       assertThat(read().getPublished()).isEqualTo(Math.min(i, 60));
       assertThat(read().getFilteredOut()).isEqualTo(2L * Math.min(i, 60));
     }
+  }
+
+  @Test
+  void aTopicWithManyFailuresDisplacesOnlyItsOwn() {
+    TopicId wide = new TopicId(TOPIC.number() + 1);
+    traffic.recipientFailed(
+        TOPIC, RecipientFailure.newBuilder().setEndpoint("ada").setRetrying(true).build());
+    for (int i = 0; i < 2 * TopologyLimits.FAILED_RECIPIENTS; i++) {
+      traffic.recipientFailed(
+          wide, RecipientFailure.newBuilder().setEndpoint("phone " + i).build());
+    }
+
+    assertThat(traffic.failures(TOPIC, "ada")).hasSize(1);
+    assertThat(traffic.failures(wide, "phone " + TopologyLimits.FAILED_RECIPIENTS)).isEmpty();
+    assertThat(traffic.failures(wide, "phone " + (TopologyLimits.FAILED_RECIPIENTS + 1)))
+        .hasSize(1);
+    assertThat(traffic.failures(wide, "")).hasSize(TopologyLimits.FAILED_RECIPIENTS_SHOWN);
+    traffic.reachedRecipient(TOPIC, "ada");
+    assertThat(traffic.failures(TOPIC, "")).isEmpty();
   }
 
   @Test

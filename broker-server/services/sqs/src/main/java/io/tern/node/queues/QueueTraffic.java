@@ -6,6 +6,7 @@ import io.tern.node.metrics.ResourceSamples;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Change;
 import io.tern.state.Command;
+import io.tern.state.Delivery;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
 import io.tern.state.TopicChange;
@@ -14,7 +15,9 @@ import io.tern.state.limits.StatsLimits;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What goes through the queues that this node leads, for its metrics. Counted after each entry, and
@@ -32,6 +35,9 @@ final class QueueTraffic {
     private final AtomicLong expired = new AtomicLong();
     private final AtomicLong deadLetters = new AtomicLong();
 
+    /** The first of the deliveries that have the highest receive count, if that is high. */
+    private final AtomicReference<@Nullable Delivery> redelivered = new AtomicReference<>();
+
     /** Readings that have ended since it was taken. Known to their thread alone. */
     private int untaken;
 
@@ -46,8 +52,19 @@ final class QueueTraffic {
           == 0;
     }
 
+    void received(List<Delivery> deliveries) {
+      received.addAndGet(deliveries.size());
+      for (Delivery each : deliveries) {
+        if (each.receiveCount() >= StatsLimits.POISON_RECEIVES) {
+          redelivered.updateAndGet(
+              most -> most == null || most.receiveCount() < each.receiveCount() ? each : most);
+        }
+      }
+    }
+
     QueueFlow take() {
       untaken = 0;
+      Delivery most = redelivered.getAndSet(null);
       return new QueueFlow(
           sent.getAndSet(0),
           sentBytes.getAndSet(0),
@@ -56,7 +73,8 @@ final class QueueTraffic {
           emptyReceives.getAndSet(0),
           deleted.getAndSet(0),
           expired.getAndSet(0),
-          deadLetters.getAndSet(0));
+          deadLetters.getAndSet(0),
+          most == null ? 0 : most.number());
     }
   }
 
@@ -87,7 +105,7 @@ final class QueueTraffic {
       Reply reply = entry.replies().get(i);
       if (reply instanceof Reply.MessagesReceived received
           && asked.get(i) instanceof Command.ReceiveMessages receive) {
-        counts(receive.queue()).received.addAndGet(received.deliveries().size());
+        counts(receive.queue()).received(received.deliveries());
         sample(SqsMetrics.RECEIVED, receive.queue(), received.deliveries().size());
       } else if (reply instanceof Reply.Done
           && asked.get(i) instanceof Command.DeleteMessage delete) {

@@ -9,6 +9,7 @@ import io.tern.node.api.PolicyChecks;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequiredParameters;
+import io.tern.node.queues.LimitTags;
 import io.tern.node.queues.QueueCounts;
 import io.tern.node.queues.QueueRouter;
 import io.tern.proto.sqs.CreateQueueRequest;
@@ -37,9 +38,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The operations on queues themselves: create, find, describe, change, purge, delete. */
 final class QueueApi {
+  /** How long GetQueueUrl waits for the catalogue before it trusts this node's copy. */
+  private static final long LOOKUP_MILLIS = 2_000;
+
   /** Two are enough unless the queue's attributes change at the same time. */
   private static final int SPREAD_TRIES = 5;
 
@@ -87,6 +92,8 @@ final class QueueApi {
             .map(queue -> QueueAttributeViews.alike(queue, request.getAttributesMap()))
             .orElse(request.getAttributesMap());
     SortedMap<String, String> attributes = QueueAttributeViews.normalised(name.name(), given);
+    LimitTags.check(
+        request.getTagsMap(), existing.map(QueueDefinition::tags).orElseGet(TreeMap::new));
     TagChecks.check(name.name(), request.getTagsMap());
     checkPolicy(
         caller,
@@ -115,8 +122,15 @@ final class QueueApi {
         request.getQueueOwnerAwsAccountId().isEmpty()
             ? caller.account()
             : request.getQueueOwnerAwsAccountId();
-    return directory
-        .find(caller, new QueueName(owner, request.getQueueName()))
+    // Another node may just have deleted the queue. Without a leader, the mirror has to do.
+    CompletableFuture<Boolean> caughtUp =
+        directory
+            .upToDate(caller)
+            .handle((_, failure) -> failure == null)
+            .completeOnTimeout(false, LOOKUP_MILLIS, TimeUnit.MILLISECONDS);
+    return caller
+        .bringHome(caughtUp)
+        .thenCompose(_ -> directory.find(caller, new QueueName(owner, request.getQueueName())))
         .thenApply(queue ->
             GetQueueUrlResult.newBuilder()
                 .setQueueUrl(directory.url(caller, queue.name()))

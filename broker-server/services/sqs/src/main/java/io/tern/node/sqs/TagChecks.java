@@ -3,7 +3,6 @@ package io.tern.node.sqs;
 import static io.tern.node.api.Replies.invalid;
 
 import io.tern.node.api.Tags;
-import io.tern.node.queues.MaximumSize;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.Limits;
 import java.util.Map;
@@ -21,7 +20,6 @@ final class TagChecks {
    * @throws TernException INVALID_PARAMETER_VALUE
    */
   static void check(String queueName, Map<String, String> tags) {
-    MaximumSize.check(tags);
     Tags rules =
         new Tags(
             _ -> invalid("Tag keys that start with aws: are reserved."),

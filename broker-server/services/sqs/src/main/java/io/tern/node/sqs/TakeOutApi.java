@@ -24,7 +24,6 @@ import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.ChosenMessage;
 import io.tern.state.ChosenMessage.Fate;
-import io.tern.state.Command;
 import io.tern.state.FeatureLevel;
 import io.tern.state.MoveTarget;
 import io.tern.state.QueueId;
@@ -47,6 +46,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +61,7 @@ final class TakeOutApi {
       "too many messages are already being moved there; try again";
   private static final String GONE = "it is not in the queue any more";
   private static final String IN_FLIGHT = "it is in flight";
+  private static final int ATTEMPTS = 3;
 
   /** How the report begins that an event source mapping sends about a failed batch. */
   private static final String MAPPING_REPORT = "{\"requestContext\":";
@@ -108,9 +109,25 @@ final class TakeOutApi {
           if (!browsing.isUpgraded()) {
             throw BrowseApi.notUpgraded();
           }
-          return new Choice(caller, request, queue, destination(caller, queue, request.getTo()))
-              .takeOut();
+          QueueDefinition destination = destination(caller, queue, request.getTo());
+          return attempt(
+              () -> new Choice(caller, request, queue, destination),
+              request.getInFlight() ? ATTEMPTS : 1);
         });
+  }
+
+  /** A consumer may receive a message again between the look and the command. */
+  private static CompletableFuture<TakeOutResult> attempt(Supplier<Choice> choice, int left) {
+    return choice
+        .get()
+        .takeOut()
+        .thenCompose(result ->
+            left > 1
+                    && result.getTakenCount() == 0
+                    && result.getSkippedList().stream()
+                        .allMatch(each -> each.getWhy().equals(IN_FLIGHT))
+                ? attempt(choice, left - 1)
+                : CompletableFuture.completedFuture(result));
   }
 
   private @Nullable QueueDefinition destination(Caller caller, QueueDefinition queue, String to) {
@@ -159,6 +176,7 @@ final class TakeOutApi {
     private final TreeSet<Long> unread = new TreeSet<>();
 
     private final Set<Long> delivered = new HashSet<>();
+    private final InFlightMessages inFlight;
 
     Choice(
         Caller caller,
@@ -169,6 +187,7 @@ final class TakeOutApi {
       this.request = request;
       this.queue = queue;
       this.destination = destination;
+      this.inFlight = new InFlightMessages(browsing, caller, queue, request);
       request.getNumbersList().forEach(number -> skipped.put(number, GONE));
     }
 
@@ -188,13 +207,9 @@ final class TakeOutApi {
             found.getMessagesList().forEach(this::choose);
             return sendToTargets();
           })
-          .thenCompose(_ ->
-              caller.bringHome(
-                  queues.send(
-                      queue,
-                      new Command.TakeOut(
-                          queue.part(request.getPart()).queue(), List.copyOf(chosen)))))
-          .thenApply(this::result);
+          .thenCompose(_ -> inFlight.commandsToTake(chosen))
+          .thenCompose(commands -> caller.bringHome(queues.execute(queue, commands)))
+          .thenApply(replies -> result(replies.getLast()));
     }
 
     /**
@@ -246,6 +261,7 @@ final class TakeOutApi {
 
     private void choose(BrowseAnswer.Found found) {
       PeekedMessage peeked = browsing.shown(queue, found);
+      inFlight.note(peeked);
       long number = peeked.getNumber();
       Message message = peeked.getMessage();
       int place = request.getNumbersList().indexOf(number);

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * This node's copy of the leaders' {@link RouteCounts}. It is fetched only while somebody looks.
+ * This node's copy of the leaders' {@link RouteCounts}. It is fetched while somebody looks, and for
+ * the alerts about queues.
  */
 public final class TimerRoutes {
   /** The source of each route. */
