@@ -5,6 +5,7 @@ import io.tern.definitions.Element.UnknownValue;
 import io.tern.definitions.setup.ScheduleSetup;
 import io.tern.definitions.setup.Setup;
 import io.tern.definitions.setup.StreamSettings;
+import io.tern.support.LimitTags;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -45,8 +46,7 @@ final class PlanDraft {
   private Map<String, String> validTags(Element at, String queue, Map<String, String> tags) {
     Map<String, String> valid = new LinkedHashMap<>(tags);
     tags.forEach((key, value) -> {
-      if (key.matches("tern:max-(messages|bytes|wait-seconds)")
-          && !value.matches("[1-9][0-9]{0,17}")) {
+      if (LimitTags.isInvalid(key, value)) {
         valid.remove(key);
         skipped(
             at,

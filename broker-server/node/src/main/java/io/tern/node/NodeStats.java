@@ -157,8 +157,6 @@ public final class NodeStats implements AutoCloseable {
                 apis.authorizer(),
                 types,
                 clock));
-    metrics.gauge(
-        MeterName.FIGURE_BYTES, () -> led.heldBytes() + days.heldBytes() + made.heldBytes());
     figures = made;
     callers = new Callers(nodeId, apis.directory().clients(), apis.authorizer(), clock);
     return made;
@@ -173,6 +171,7 @@ public final class NodeStats implements AutoCloseable {
             services.all().stream().flatMap(each -> each.alerts().stream()).toList(),
             services.resourceTypes());
 
+    metrics.gauge(MeterName.FIGURE_BYTES, () -> heldBytes() + ofQueues.heldBytes());
     metrics.gauge(MeterName.QUEUES, mirror::queues);
     metrics.gauge(MeterName.PARTITIONS_DEFINED, () -> mirror.cluster().partitions().size());
     metrics.gauge(MeterName.MAJORITY_ZONES, () -> mirror.cluster().majorityZones().size());
@@ -210,6 +209,12 @@ public final class NodeStats implements AutoCloseable {
               .ifPresent(known -> known.clients().sweep(clock.wallMillis()));
           Optional.ofNullable(figures).ifPresent(StatsApi::tidy);
         });
+  }
+
+  private long heldBytes() {
+    return led.heldBytes()
+        + days.heldBytes()
+        + Optional.ofNullable(figures).map(StatsApi::heldBytes).orElse(0L);
   }
 
   @Override

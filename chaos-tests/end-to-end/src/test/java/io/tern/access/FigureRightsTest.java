@@ -86,6 +86,41 @@ class FigureRightsTest {
     assertThat(node.tern("queue", "delete-messages", "blocked.fifo", "1")).contains("deleted 1");
   }
 
+  @Test
+  void aRecipientsFailureIsShownToThoseWhoMayReadSubscriptions() throws IOException {
+    String topic = "arn:aws:sns:us-east-1:" + ClosedNode.A + ":figured-texts";
+    node.web.answer("/sms", 400, 200);
+    node.owner.call("sns CreateTopic", "Name=figured-texts").done();
+    node.owner
+        .call("sns Subscribe", "TopicArn=" + topic, "Protocol=sms", "Endpoint=+15550001234")
+        .done();
+    node.owner.call("sns Publish", "TopicArn=" + topic, "Message=tea").done();
+    String list = "sns:ListSubscriptionsByTopic";
+    Visitor lister = node.user(ClosedNode.A, "text_lister", "*", List.of(list));
+    Visitor reader =
+        node.user(ClosedNode.A, "text_reader", "*", List.of(list, "sns:GetSubscriptionAttributes"));
+    var method = ConsoleGrpc.getListSubscriptionFiguresMethod();
+    String request = "topic_arn: '" + topic + "' endpoint: '+15550001234'";
+
+    await()
+        .atMost(ClosedNode.WITHIN)
+        .until(() -> text(reader.grpc(method, request)).contains("failures {"));
+
+    assertThat(text(lister.grpc(method, request))).doesNotContain("failures {", "400");
+    assertThat(node.user(ClosedNode.A, "no_texts", "*", List.of()).grpc(method, request).text())
+        .contains("not authorized")
+        .doesNotContain("15550001234");
+  }
+
+  @Test
+  void aRefusedReceivePrintsNoResult() throws IOException {
+    node.tern("queue", "create", "unread");
+    Visitor finder = node.user(ClosedNode.A, "finder", "*", List.of("sqs:GetQueueUrl"));
+
+    assertThat(node.awaitOutput(finder, "queue receive unread", "not authorized"))
+        .doesNotContain("no messages");
+  }
+
   private static String overview(Visitor who) {
     return text(who.grpc(ConsoleGrpc.getGetOverviewMethod(), ""));
   }

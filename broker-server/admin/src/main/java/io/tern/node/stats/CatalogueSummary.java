@@ -3,7 +3,6 @@ package io.tern.node.stats;
 import io.tern.node.api.Caller;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.CatalogueMirror;
-import io.tern.node.queues.LimitTags;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Routes;
@@ -15,6 +14,7 @@ import io.tern.state.catalogue.RedrivePolicy;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.QueueAttributes;
 import io.tern.state.limits.StatsLimits;
+import io.tern.support.LimitTags;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -139,7 +139,7 @@ final class CatalogueSummary {
     return new QueueFacts(
         queue.name().name(),
         QueueAttributes.number(queue.attributes(), QueueAttributes.MESSAGE_RETENTION_PERIOD),
-        LimitTags.waitSeconds(queue),
+        LimitTags.number(queue.tags().get(LimitTags.WAIT_SECONDS)),
         target != null,
         takesDeadLetters(queue.name()),
         sender != null && !mirror.isDeadLetterQueue(queue.name()),

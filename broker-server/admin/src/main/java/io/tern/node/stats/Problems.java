@@ -9,6 +9,7 @@ import io.tern.proto.console.Place;
 import io.tern.proto.console.QueueFigures;
 import io.tern.proto.console.ResourceSummary;
 import io.tern.proto.console.Severity;
+import io.tern.state.Arn;
 import io.tern.state.limits.StatsLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,6 +42,7 @@ final class Problems {
     nameSchedules(result, connectors);
     boolean isDown = has(overview, Alert.NO_LEADER);
     boolean isLosing = has(overview, Alert.NOTIFICATIONS_LOST);
+    List<QueueFigures> queues = new ArrayList<>(overview.getCareList());
     List<Problem> others =
         Stream.concat(
                 IntStream.range(0, topics.getPlacesCount())
@@ -54,10 +56,10 @@ final class Problems {
                             || !each.getStatus()
                                 .getState()
                                 .equals(ConnectorHealth.UNKNOWN.getState()))
-                    .map(Problems::of))
+                    .map(each -> of(each, queues)))
             .sorted(ORDER)
             .toList();
-    List<Problem> all = new ArrayList<>(overview.getCareList().stream().map(Problems::of).toList());
+    List<Problem> all = new ArrayList<>(queues.stream().map(Problems::of).toList());
     others.stream()
         .limit(StatsLimits.OVERVIEW_ROWS)
         .forEach(each -> all.add(withAlerts(each, result)));
@@ -67,7 +69,8 @@ final class Problems {
           .addProblems(each.place())
           .setSeverityValue(Math.max(each.place().getSeverityValue(), result.getSeverityValue()));
     }
-    result.setProblemsTotal(overview.getCareTotal() + others.size());
+    result.setProblemsTotal(
+        overview.getCareTotal() - overview.getCareCount() + queues.size() + others.size());
     if (!all.isEmpty()) {
       headline(result, all.getFirst());
     }
@@ -103,10 +106,7 @@ final class Problems {
         merged =
             place.getKind() == Place.Kind.CONNECTOR && Alert.isLoss(alert.build())
                 ? new Problem(
-                    place
-                        .setNote(
-                            place.getNote().replaceFirst("\\.? *$", ". ") + alert.getSentence())
-                        .build(),
+                    place.setNote(joined(place.getNote(), alert.getSentence())).build(),
                     Urgency.of(alert.build()),
                     alert.getSentence())
                 : new Problem(place.build(), problem.rank(), problem.headline());
@@ -158,9 +158,28 @@ final class Problems {
         queue.getName() + " " + first.getText() + ".");
   }
 
-  private static Problem of(ResourceSummary connector) {
-    return Problem.ofDelivery(
-        ConnectorGraph.place(connector), new ConnectorProblem(connector).headline());
+  /** If the connector's failure makes its source queue sick, it takes that queue from the list. */
+  private static Problem of(ResourceSummary connector, List<QueueFigures> queues) {
+    Place.Builder place = ConnectorGraph.place(connector).toBuilder();
+    for (QueueFigures queue : List.copyOf(queues)) {
+      if (place.getSeverity() == Severity.BAD && isCause(connector, queue)) {
+        queues.remove(queue);
+        place.setNote(joined(place.getNote(), "Its queue " + of(queue).headline()));
+      }
+    }
+    return Problem.ofDelivery(place.build(), new ConnectorProblem(connector).headline());
+  }
+
+  private static boolean isCause(ResourceSummary connector, QueueFigures queue) {
+    return queue.getReasonsCount() > 0
+        && queue.getReasonsList().stream().allMatch(QueueHealthRule::followsFromFailure)
+        && connector.getRoutesList().stream()
+            .flatMap(route -> Arn.queue(route.getSource()).stream())
+            .anyMatch(source -> source.name().equals(queue.getName()));
+  }
+
+  private static String joined(String note, String sentence) {
+    return note.replaceFirst("\\.? *$", ". ") + sentence;
   }
 
   private static Problem ofTopic(Place topic) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueAlerts {
   private static final long READINGS_PER_MINUTE = 60_000 / Limits.METERS_MILLIS;
+  private static final int FACTS_BYTES = 112;
   private static final List<ResourceMeters.Value> ONE = List.of(MeterName.QUEUE_CONDITION.sum(1));
 
   private final LeaderStats led;
@@ -28,6 +29,7 @@ public final class QueueAlerts {
   private final List<ResourceType<?>> types;
   private final ResourceMeters meters;
   private final Map<Long, QueueFacts> facts = new HashMap<>();
+  private volatile long heldBytes;
   private long factsVersion = -1;
   private long readingsSinceRoutes = READINGS_PER_MINUTE;
 
@@ -68,6 +70,12 @@ public final class QueueAlerts {
       }
     }
     meters.show(series);
+    heldBytes = (long) facts.size() * FACTS_BYTES;
+  }
+
+  /** An estimate, on any thread. */
+  public long heldBytes() {
+    return heldBytes;
   }
 
   private static ResourceMeters.Reading series(QueueHealthRule rule, String account, String queue) {

@@ -9,6 +9,7 @@ import io.tern.state.limits.Limits;
 import io.tern.state.limits.StatsLimits;
 import io.tern.state.queue.MoveTask;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Why a queue may need care: pure functions of its definition and a reading. The overview, the
@@ -44,6 +45,12 @@ enum QueueHealthRule {
   /** As Prometheus calls it; empty if it has no alert. */
   String alert() {
     return alert;
+  }
+
+  /** Whether a consumer that fails for every message would cause this. */
+  static boolean followsFromFailure(CareReason reason) {
+    return Stream.of(GROUP_BLOCKED, POISON, NO_RECEIVER, FALLS_BEHIND)
+        .anyMatch(rule -> rule.alert.equals(reason.getAlert()));
   }
 
   /** The worst that any rule finds. */
@@ -126,7 +133,7 @@ enum QueueHealthRule {
   private static boolean isBehind(QueueFacts queue, PartReading now) {
     return queue.waitSeconds() > 0
         ? now.getOldestSeconds() >= queue.waitSeconds()
-        : now.getBehindSeconds() >= BEHIND_SECONDS && now.getSent() > now.getDeleted();
+        : now.getBehindSeconds() >= BEHIND_SECONDS;
   }
 
   private CareReason reason(QueueFacts queue, PartReading now) {
@@ -178,7 +185,7 @@ enum QueueHealthRule {
           "has no active consumers: messages have been waiting for "
               + TextFormats.span(now.getUnaskedSeconds());
       case FALLS_BEHIND ->
-          queue.waitSeconds() > 0
+          queue.waitSeconds() > 0 || now.getSent() <= now.getDeleted()
               ? "is falling behind: its oldest message is "
                   + TextFormats.span(now.getOldestSeconds())
                   + " old"

@@ -32,6 +32,12 @@ final class Trend {
   private long askedMillis;
   private long keptUpMillis;
   private long keptUpAgeMillis;
+  private boolean wasGrowing;
+
+  /** The backlog when it last began to grow, and whether it has stayed above the one before. */
+  private long lowMessages;
+
+  private boolean isPilingUp;
   private long grownMillis = NEVER;
   private long firstSentMillis = NEVER;
   private long firstNumber = 1;
@@ -99,10 +105,22 @@ final class Trend {
       wasAsked = true;
       askedMillis = nowMillis;
     }
-    if (gauge == null || gauge.visible() == 0 || lastMinute(0) <= lastMinute(2)) {
+    if (keepsUp(gauge != null && gauge.visible() > 0, before)) {
       keptUpMillis = nowMillis;
       keptUpAgeMillis = ageMillis;
     }
+  }
+
+  /** One burst may take long to work off. Consumers are behind if each burst leaves more. */
+  private boolean keepsUp(boolean hasVisible, long before) {
+    boolean isGrowing = hasVisible && lastMinute(0) > lastMinute(2);
+    if (isGrowing && !wasGrowing) {
+      isPilingUp = before > lowMessages && readings > 1;
+      lowMessages = before;
+    }
+    wasGrowing = isGrowing;
+    isPilingUp &= hasVisible && messages > lowMessages;
+    return !isGrowing && !isPilingUp;
   }
 
   private void countExpired(long count, long nowNanos) {

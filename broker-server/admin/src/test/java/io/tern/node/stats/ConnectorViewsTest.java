@@ -8,6 +8,8 @@ import io.tern.proto.console.GetOverviewResult;
 import io.tern.proto.console.GetTopologyResult;
 import io.tern.proto.console.ListResourcesResult;
 import io.tern.proto.console.Place;
+import io.tern.proto.console.ResourceSummary;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +81,30 @@ class ConnectorViewsTest {
     assertThat(all.getProblemsList()).extracting(Place::getName).endsWith("stuck", "dead");
     assertThat(all.getConditions(0).getRepeatedCause())
         .isEqualTo(alert.equals("TernNotificationsLost"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "jobs, TernPoisonMessage, 1",
+    "jobs, TernMessagesOld, 2",
+    "other, TernPoisonMessage, 2"
+  })
+  void aFailingConsumerAndItsReturningMessagesAreOneProblem(
+      String queue, String alert, int problems) throws TextFormat.ParseException {
+    GetOverviewResult queues =
+        TextFormat.parse(
+            "care_total: 1 care { name: '%s' reasons { alert: '%s' text: 'is sick' } }"
+                .formatted(queue, alert),
+            GetOverviewResult.class);
+    ResourceSummary.Builder pump = pumps.getResources(1).toBuilder();
+    pump.getRoutesBuilder(0).setSource("arn:aws:sqs:us-east-1:000000000000:jobs");
+
+    GetOverviewResult.Builder all =
+        Problems.added(queues, GetTopologyResult.getDefaultInstance(), List.of(pump.build()));
+
+    assertThat(List.of(all.getProblemsCount(), all.getProblemsTotal())).containsOnly(problems);
+    assertThat(all.getProblems(0).getNote().endsWith("Its queue jobs is sick."))
+        .isEqualTo(problems == 1);
   }
 
   private static Stream<String> links(GetTopologyResult graph) {

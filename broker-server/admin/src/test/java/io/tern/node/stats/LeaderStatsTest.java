@@ -18,7 +18,10 @@ import io.tern.state.QueueName;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.queue.QueueGauge;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What readings make of queues over time, and that it stays within its room. */
 class LeaderStatsTest {
@@ -143,6 +149,29 @@ class LeaderStatsTest {
     trend.note(gauge(0, 1), new QueueFlow(0, 0, 0, 99, 0, 99, 0, 0, 0), 605_000);
     trend.tell(told, gauge(0, 1), 605_000);
     assertThat(told.getUnaskedSeconds() + told.getBehindSeconds()).isZero();
+  }
+
+  /** For an hour, the consumers delete 10 messages in each reading. */
+  @ParameterizedTest
+  @CsvSource({"900, 300, true", "590, 300, false", "6000, 3600, false", "11, 5, true"})
+  void consumersAreBehindIfEachBurstLeavesMore(int burst, int everySeconds, boolean isBehind) {
+    Trend trend = new Trend(0);
+    PartReading.Builder told = PartReading.newBuilder();
+    Deque<Long> waiting = new ArrayDeque<>();
+    int longest = 0;
+    for (long now = 0; now < 3_600_000; now += 5_000) {
+      int sent = now % (everySeconds * 1_000L) == 0 ? burst : 0;
+      waiting.addAll(Collections.nCopies(sent, now));
+      int deleted = Math.min(10, waiting.size());
+      IntStream.range(0, deleted).forEach(_ -> waiting.removeFirst());
+      QueueGauge gauge = gauge(0, waiting.size());
+      trend.note(gauge, new QueueFlow(sent, 0, 0, deleted, 0, deleted, 0, 0, 0), now);
+      trend.foundFirst(1, waiting.isEmpty() ? now : waiting.getFirst());
+      trend.tell(told, gauge, now);
+      longest = Math.max(longest, told.getBehindSeconds());
+    }
+
+    assertThat(List.of(longest >= 600, told.getBehindSeconds() >= 600)).containsOnly(isBehind);
   }
 
   @Test

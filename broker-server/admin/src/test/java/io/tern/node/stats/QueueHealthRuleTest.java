@@ -59,7 +59,7 @@ class QueueHealthRuleTest {
           plain    | visible: 9 sent: 7200 deleted: 4800 behind_seconds: 599 | WELL |
           plain    | visible: 9 sent: 7200 deleted: 4800 behind_seconds: 600 | LOOK | is falling behind: 120/s sent, 80/s deleted
           plain    | visible: 9 sent: 42 deleted: 1 behind_seconds: 600 | LOOK | is falling behind: 0.7/s sent, 0.02/s deleted
-          plain    | visible: 9 sent: 2 behind_seconds: 600 + deleted: 3 | WELL |
+          plain    | visible: 9 oldest_seconds: 300 behind_seconds: 600 + deleted: 3 | LOOK | is falling behind: its oldest message is 5 min old
           plain    | in_flight: 100000 + in_flight: 100000 | WELL |
           plain    | in_flight: 108001 crowded: true | LOOK | has 108,001 messages in flight, close to the limit at which receives stop
           orphan   | visible: 0 | LOOK | uses the dead-letter queue old, which does not exist

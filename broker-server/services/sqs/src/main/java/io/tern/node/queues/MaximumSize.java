@@ -5,6 +5,7 @@ import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.backlog.Backlog;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceKind;
+import io.tern.support.LimitTags;
 
 /**
  * The size at which a queue refuses new messages; 0 for no limit. It is set by {@link LimitTags}.

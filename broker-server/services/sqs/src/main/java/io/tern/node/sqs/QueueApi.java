@@ -9,7 +9,6 @@ import io.tern.node.api.PolicyChecks;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequiredParameters;
-import io.tern.node.queues.LimitTags;
 import io.tern.node.queues.QueueCounts;
 import io.tern.node.queues.QueueRouter;
 import io.tern.proto.sqs.CreateQueueRequest;
@@ -92,7 +91,7 @@ final class QueueApi {
             .map(queue -> QueueAttributeViews.alike(queue, request.getAttributesMap()))
             .orElse(request.getAttributesMap());
     SortedMap<String, String> attributes = QueueAttributeViews.normalised(name.name(), given);
-    LimitTags.check(
+    TagChecks.checkLimits(
         request.getTagsMap(), existing.map(QueueDefinition::tags).orElseGet(TreeMap::new));
     TagChecks.check(name.name(), request.getTagsMap());
     checkPolicy(

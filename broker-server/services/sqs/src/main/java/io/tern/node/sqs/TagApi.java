@@ -5,7 +5,6 @@ import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequiredParameters;
-import io.tern.node.queues.LimitTags;
 import io.tern.proto.sqs.ListQueueTagsRequest;
 import io.tern.proto.sqs.ListQueueTagsResult;
 import io.tern.proto.sqs.TagQueueRequest;
@@ -40,7 +39,7 @@ final class TagApi {
     return directory
         .fresh(caller, name)
         .thenCompose(queue -> {
-          LimitTags.check(request.getTagsMap(), queue.tags());
+          TagChecks.checkLimits(request.getTagsMap(), queue.tags());
           TagChecks.check(name.name(), request.getTagsMap());
           return catalogue.run(
               caller, new Command.TagQueue(queue.queue(), new TreeMap<>(request.getTagsMap())));

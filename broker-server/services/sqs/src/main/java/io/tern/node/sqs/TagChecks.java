@@ -5,6 +5,7 @@ import static io.tern.node.api.Replies.invalid;
 import io.tern.node.api.Tags;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.Limits;
+import io.tern.support.LimitTags;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,16 @@ final class TagChecks {
   private static final Pattern ALPHABET = Pattern.compile("[\\p{L}\\p{N}\\p{Z}\\s_.:/=+@-]*");
 
   private TagChecks() {}
+
+  /** Refuses new tags that look like a limit and would not be one. */
+  static void checkLimits(Map<String, String> tags, Map<String, String> present) {
+    tags.forEach((key, value) -> {
+      if (LimitTags.isInvalid(key, value) && !value.equals(present.get(key))) {
+        throw invalid(
+            "The tag " + key + " must be a positive whole number. Remove it for no limit.");
+      }
+    });
+  }
 
   /**
    * Checks tags that are to be added.
