@@ -39,7 +39,10 @@ test("an upgrade that waits names its features, and a finding its fix", async ({
   await open("#/cluster");
   await page.getByText(/tern cluster finalize.*stream clock, message trace/).waitFor();
   await card(page, "Production checklist").getByText("Give all nodes a master key").waitFor();
-  assert.doesNotMatch(await page.getByRole("main").textContent(), /survives the loss|Message index|room for more messages/);
+  assert.doesNotMatch(
+    await page.getByRole("main").textContent(),
+    /survives the loss|Message index|room for more messages/,
+  );
   await pictures(page, "checklist");
 });
 

@@ -273,7 +273,11 @@ test("the mode figures shows that an endpoint fails, but not its words", { slow:
   await node.sns.confirmSubscription({ TopicArn, Token: (await until(() => hook.questions.pop())).Token });
   await node.sns.publish({ TopicArn, Message: "tea" });
   const search = await node.api("ListSubscriptionFigures", { topicArn: TopicArn, endpoint: `${hook.url}/private` });
-  assert.doesNotMatch(JSON.stringify(search), /private|subscriptionArn|"rows":1/, "a search confirms no hidden address");
+  assert.doesNotMatch(
+    JSON.stringify(search),
+    /private|subscriptionArn|"rows":1/,
+    "a search confirms no hidden address",
+  );
   for (const [route, sign] of [
     ["#/topics/hooks", "Next retry"],
     ["#/topology", "Needs attention"],
