@@ -3,6 +3,7 @@
 #   deploy/package/build.sh [jar] [tar] [deb] [image]
 # Without a word it makes all that this machine has the tools for: deb needs dpkg-deb, image needs buildah and bash.
 # DIST is the folder for them (dist). TRAINING_SECONDS is how long the image's JVM is trained under load.
+# DEBEMAIL is the address of the Debian package's maintainer (that of the last commit).
 set -eu
 umask 022
 root=$(cd "$(dirname "$0")/../.." && pwd)
@@ -15,6 +16,7 @@ jdk=$(deploy/local/find-jdk.sh)
 say() { echo "$1" >&2; }
 has() { command -v "$1" >/dev/null; }
 fail() { say "package: $1" && exit 2; }
+tern() { "$jdk/bin/java" -jar broker-server/node/target/tern.jar "$@"; }
 
 file_of() {
   case $1 in
@@ -48,13 +50,23 @@ make_tar() {
   $here/archive.sh "$1" -C "$work" "tern-$version"
 }
 
+# The manual page, with the commands that the help lists.
+man_page() {
+  tern --help | sed -n '/^Commands:/,/^$/ { s/-/\\-/g; s/^  \([a-z][a-z]*\)  */.TP\
+.B \1\
+/p; s/^   *//p; }' >"$work/commands"
+  sed -e "s/@VERSION@/$version/" -e "/^.SH COMMANDS/r $work/commands" $here/debian/tern.1
+}
+
 make_deb() {
   tree=$work/debian
-  for folder in DEBIAN etc/tern lib/systemd/system usr/bin usr/lib usr/share/doc/tern; do mkdir -p "$tree/$folder"; done
+  for folder in DEBIAN etc/tern lib/systemd/system usr/bin usr/lib usr/share/doc/tern usr/share/man/man1 usr/share/bash-completion/completions; do mkdir -p "$tree/$folder"; done
   mv "$work/deb" "$tree/usr/lib/tern"
   ln -s ../lib/tern/bin/tern "$tree/usr/bin/tern"
   install -m 644 $here/README.txt "$tree/usr/share/doc/tern"
   copy_manual "$tree/usr/share/doc/tern"
+  man_page | gzip -9n >"$tree/usr/share/man/man1/tern.1.gz"
+  tern completion >"$tree/usr/share/bash-completion/completions/tern"
   echo 'The files named here are in /usr/lib/tern/licences.' |
     cat - "$tree/usr/lib/tern/licences/INDEX.txt" >"$tree/usr/share/doc/tern/copyright"
   for unit in tern.service tern-backup.service tern-backup.timer tern-log-archive.service; do
@@ -62,7 +74,8 @@ make_deb() {
   done
   install -m 644 $here/tern.properties "$tree/etc/tern"
   bytes=$(find "$tree" -type f -exec cat {} + | wc -c)
-  sed "s/@VERSION@/$version/; s/@KIBIBYTES@/$((bytes / 1024))/" $here/debian/control >"$tree/DEBIAN/control"
+  email=${DEBEMAIL:-$(git log -1 --format=%ce 2>/dev/null || echo root@localhost)}
+  sed "s/@VERSION@/$version/; s/@KIBIBYTES@/$((bytes / 1024))/; s/@EMAIL@/$email/" $here/debian/control >"$tree/DEBIAN/control"
   install -m 644 $here/debian/conffiles "$tree/DEBIAN"
   install -m 755 $here/debian/postinst $here/debian/prerm $here/debian/postrm "$tree/DEBIAN"
   # Jars are packed already: xz would take much longer for little.
@@ -76,7 +89,7 @@ make_image() {
 }
 
 [ -f broker-server/node/target/tern.jar ] || fail "not built yet; run make package"
-version=$("$jdk/bin/java" -jar broker-server/node/target/tern.jar --version)
+version=$(tern --version)
 version=${version#tern }
 export SOURCE_DATE_EPOCH="${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}"
 if [ $# = 0 ]; then

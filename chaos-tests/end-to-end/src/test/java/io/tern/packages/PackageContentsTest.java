@@ -58,7 +58,24 @@ class PackageContentsTest {
             "/usr/share/doc/tern/README.txt",
             "/usr/lib/tern/LICENSE",
             "/usr/share/doc/tern/docs/operations.md")
+        .containsPattern("Maintainer: .+ <\\S+@\\S+>")
         .doesNotContain("example.org");
+  }
+
+  @Test
+  void theDebianPackageHasAManualPageAndCompletion() {
+    String file = "dpkg-deb --fsys-tarfile \"$1\" | tar -xO ./usr/share/";
+    String deb = Dist.folder().resolve(Dist.DEB).toString();
+
+    assertThat(Dist.host(file + "man/man1/tern.1.gz | gzip -d", deb))
+        .contains("Tern " + Dist.VERSION, ".TP\n.B queue\nManages queues", ".B completion\n");
+    assertThat(
+            Dist.host(
+                file
+                    + "bash-completion/completions/tern | bash -c '. /dev/stdin; COMP_WORDS=(tern queue pu);"
+                    + " COMP_CWORD=2; COMP_LINE=\"tern queue pu\"; _complete_tern; echo $COMPREPLY'",
+                deb))
+        .isEqualTo("purge");
   }
 
   private static String text(ZipFile jar, String name) throws IOException {
