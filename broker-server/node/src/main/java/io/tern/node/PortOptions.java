@@ -11,7 +11,9 @@ import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 
 /** The options of {@code tern serve} that say at which ports it listens. */
@@ -152,6 +154,21 @@ final class PortOptions {
       boolean ofPeers = each.getKey().equals("--peer-port") || each.getKey().equals("--raft-port");
       claim(ofPeers ? config.peerHost() : listen.host(), each.getValue(), each.getKey());
     }
+    if (config.members().size() > 1) {
+      loopbackWarning(config.peerHost(), resolve(config.peerHost()), resolve(listen.host()))
+          .ifPresent(warning -> LoggerFactory.getLogger(PortOptions.class).warn(warning));
+    }
+  }
+
+  /** Debian maps a machine's own name to 127.0.1.1. That works only behind a tunnel or a proxy. */
+  static Optional<String> loopbackWarning(String host, InetAddress peers, InetAddress clients) {
+    boolean isMachineName = host.matches("(?!localhost$)[a-zA-Z][^:]*");
+    return isMachineName && peers.isLoopbackAddress() && !clients.isLoopbackAddress()
+        ? Optional.of(
+            ("other machines cannot reach this node: its name %s in --cluster resolves to %s here;"
+                    + " correct /etc/hosts, or list network addresses")
+                .formatted(host, peers.getHostAddress()))
+        : Optional.empty();
   }
 
   private static InetAddress resolve(String host) throws IOException {
