@@ -15,9 +15,9 @@ final class ConsoleOptions {
       paramLabel = "MODE",
       description =
           "What the web console on the admin port allows: off, metrics (no message"
-              + " contents), read-only or read-write. The older names of these three are figures,"
-              + " look and change (default: change in a closed cluster,"
-              + " and on loopback without --behind-proxy; else figures).")
+              + " contents), read-only or read-write (default: read-write in a closed cluster,"
+              + " and on loopback without --behind-proxy; else metrics). The aliases of the last"
+              + " three are figures, look and change.")
   private String mode = "";
 
   @CommandLine.Option(

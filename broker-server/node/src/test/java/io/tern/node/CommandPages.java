@@ -1,5 +1,7 @@
 package io.tern.node;
 
+import static java.util.Map.entry;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -39,17 +41,25 @@ final class CommandPages {
 
   /** Commands whose long description only repeats a guide. */
   private static final Map<String, String> GUIDES =
-      Map.of(
-          "tern cluster check", "operation/production.md#check-a-running-cluster",
-          "tern cluster backup", "operation/backup.md",
-          "tern cluster restore", "operation/disaster-recovery.md#restore",
-          "tern cluster rescue", "operation/disaster-recovery.md#rescue-a-cluster-from-one-node",
-          "tern trace", "operation/message-trace.md",
-          "tern stream reset", "streams/consumer-lag.md#reset-an-application",
-          "tern access mode", "security/security.md#access-modes",
-          "tern access apply", "security/security.md#declare-access-in-a-file",
-          "tern import", "start/definitions.md",
-          "tern export", "start/definitions.md#export");
+      Map.ofEntries(
+          entry("tern cluster check", "operation/production.md#check-a-running-cluster"),
+          entry("tern cluster backup", "operation/backup.md"),
+          entry("tern cluster restore", "operation/disaster-recovery.md#restore"),
+          entry(
+              "tern cluster rescue",
+              "operation/disaster-recovery.md#rescue-a-cluster-from-one-node"),
+          entry("tern trace", "operation/message-trace.md"),
+          entry("tern stream reset", "streams/consumer-lag.md#reset-an-application"),
+          entry("tern access mode", "security/security.md#access-modes"),
+          entry("tern access apply", "security/security.md#declare-access-in-a-file"),
+          entry("tern import", "start/definitions.md"),
+          entry("tern export", "start/definitions.md#export"),
+          entry("tern cluster drain", "operation/restarts.md"),
+          entry("tern cluster finalize", "operation/upgrades.md#keep-rollback-possible"),
+          entry("tern cluster add", "operation/cluster.md#add-replace-and-remove-nodes"),
+          entry("tern cluster remove", "operation/cluster.md#add-replace-and-remove-nodes"),
+          entry("tern cluster certificates", "security/tls.md#enable-tls"),
+          entry("tern stream lag", "streams/consumer-lag.md#show-the-lag"));
 
   /** A shorter row is quicker to read again than to look up. */
   private static final int LONG_ROW_CHARACTERS = 90;

@@ -56,9 +56,15 @@ final class EmptyMachine implements AutoCloseable {
 
   /** With root, a running systemd, and no network. */
   static EmptyMachine server() {
+    return server("--network none");
+  }
+
+  /** With root, a running systemd, and these options of Docker. */
+  static EmptyMachine server(String options) {
     EmptyMachine server =
         new EmptyMachine(
-            "--network none --tmpfs /run --cgroupns private --cap-add SYS_ADMIN"
+            options
+                + " --tmpfs /run --cgroupns private --cap-add SYS_ADMIN"
                 + " --security-opt apparmor=unconfined",
             BOOT);
     server.until("systemctl is-active multi-user.target");
@@ -113,6 +119,6 @@ final class EmptyMachine implements AutoCloseable {
     Dist.host(
         exec() + "sh -c 'cat *.log .cache/tern/*.log; journalctl' >target/$1.log 2>&1 || true",
         name);
-    Shell.attempt("docker", "rm", "--force", name);
+    Shell.attempt("docker", "rm", "--force", "--volumes", name);
   }
 }

@@ -72,26 +72,9 @@ class ManualTest {
     List<String> named = page(folder + "README.md").links();
     assertThat(
             PAGES.stream()
-                .filter(page -> !page.text().startsWith("This page has moved"))
                 .map(Page::path)
                 .filter(path -> path.matches(folder + "(?!decisions/).+") && !named.contains(path)))
         .containsExactly(folder + "README.md");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "definitions",
-        "encryption",
-        "kubernetes",
-        "moving",
-        "operations",
-        "scheduled-backups",
-        "security",
-        "tiered-storage"
-      })
-  void pagesThatEarlierReleasesNameStillExist(String name) {
-    assertThat(page("docs/" + name + ".md").links()).isNotEmpty();
   }
 
   @Test
