@@ -14,7 +14,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
   name: tern
   namespace: tern
 spec:
@@ -56,7 +56,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
   name: tern
   namespace: tern
 spec:
@@ -75,7 +75,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
   name: tern
   namespace: tern
 ---
@@ -89,7 +89,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
   name: tern-first-start
   namespace: tern
 ---
@@ -134,7 +134,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
   name: tern
   namespace: tern
 spec:
@@ -160,7 +160,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
   name: tern-nodes
   namespace: tern
 spec:
@@ -197,7 +197,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.3.0
+    app.kubernetes.io/version: 0.4.0
   name: tern
   namespace: tern
 spec:
@@ -266,7 +266,7 @@ spec:
               optional: true
         - name: TERN_ROOT_SECRET_KEY_FILE
           value: /etc/tern/root/secret-key
-        image: tern:0.3.0
+        image: tern:0.4.0
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 6
@@ -347,7 +347,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: spec.nodeName
-        image: tern:0.3.0
+        image: tern:0.4.0
         imagePullPolicy: IfNotPresent
         name: zone
         resources:
