@@ -10,6 +10,7 @@ import io.tern.proto.keys.StoredKeyring;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
+import io.tern.state.FeatureLevel;
 import io.tern.state.TopicDefinitionCommand.SealSecret;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.catalogue.Secret;
@@ -64,7 +65,7 @@ final class KeyRotationSteps {
   DecryptedKeyring rotated(boolean thorough) throws IOException {
     String waitsFor = describe().getWaitsFor();
     if (!waitsFor.isEmpty()) {
-      throw refused("An earlier key rotation is still waiting for " + waitsFor + ".");
+      throw refused("The keys cannot be rotated yet: the cluster is waiting for " + waitsFor + ".");
     }
     DecryptedKeyring held =
         keys.held()
@@ -113,8 +114,11 @@ final class KeyRotationSteps {
     if (masterKeys.equals(Set.of(""))) {
       return "";
     }
-    if (!reports.arePossible()) {
+    if (!FeatureLevel.ACCESS.in(mirror.cluster().logic())) {
       return "all nodes to run a version that supports encryption";
+    }
+    if (!reports.arePossible()) {
+      return "all nodes to register";
     }
     long needRewrap = all.stream().filter(Report::needsRewrap).count();
     if (masterKeys.size() > 1 || (needRewrap > 0 && needRewrap < all.size())) {

@@ -30,6 +30,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -112,6 +113,25 @@ public final class KeyringUpdater implements AutoCloseable {
 
   /** Adds a data key; answers before it seals. */
   public CompletableFuture<RotateDataKeyResult> rotate(RotateDataKeyRequest request) {
+    return settled(ports.clock().real().monotonicNanos()).thenCompose(_ -> addKey(request));
+  }
+
+  /** After a start, a restore or a rotation, the nodes need a few rounds to agree on the keys. */
+  private CompletableFuture<Void> settled(long sinceNanos) {
+    return answer(steps::describe)
+        .thenCompose(status -> {
+          long waited = ports.clock().real().monotonicNanos() - sinceNanos;
+          if (status.getWaitsFor().isEmpty()
+              || waited >= TimeUnit.SECONDS.toNanos(AccessLimits.ROTATION_WAIT_SECONDS)) {
+            return CompletableFuture.completedFuture(null);
+          }
+          return new CompletableFuture<Long>()
+              .completeOnTimeout(sinceNanos, ROUND_MILLIS, TimeUnit.MILLISECONDS)
+              .thenCompose(this::settled);
+        });
+  }
+
+  private CompletableFuture<RotateDataKeyResult> addKey(RotateDataKeyRequest request) {
     return answer(() -> {
       DecryptedKeyring next = steps.rotated(request.getThorough());
       if (!(send(steps.replace(next)).join() instanceof Reply.Done)) {

@@ -89,6 +89,9 @@ public final class AccessLimits {
   /** Calls about the keys that may wait on a node. */
   public static final int KEY_CALLS = 64;
 
+  /** How long a rotation waits for an earlier change of the keys before it is refused. */
+  public static final int ROTATION_WAIT_SECONDS = 10;
+
   /** Secrets of the time before the master key that are sealed in one step. */
   public static final int SECRETS_AT_ONCE = 64;
 
