@@ -9,6 +9,7 @@ import io.tern.node.raft.transport.QuickReplies;
 import io.tern.node.raft.transport.RaftHealthCalls;
 import io.tern.node.raft.transport.RaftIdentity;
 import io.tern.node.raft.transport.RaftTls;
+import io.tern.node.raft.workarounds.CacheEviction;
 import io.tern.node.raft.workarounds.ElectionTimeouts;
 import io.tern.node.raft.workarounds.ElectionTrigger;
 import io.tern.node.raft.workarounds.RatisTimers;
@@ -146,7 +147,9 @@ public final class RatisHost {
       }
     }
     for (PartitionId partition : groups.keySet()) {
-      timeouts.govern(server.getDivision(RatisNames.group(partition)));
+      RaftServer.Division division = server.getDivision(RatisNames.group(partition));
+      timeouts.govern(division);
+      CacheEviction.detach(division.getRaftLog());
     }
     for (PartitionId partition : groups.keySet()) {
       RaftServer.Division division = server.getDivision(RatisNames.group(partition));
