@@ -105,7 +105,7 @@ class PackagesTest {
       row.time(() -> caller.send("kept"));
       caller.session(server.exec() + "tern");
       assertThat(server.run("systemd-analyze verify tern.service")).isEmpty();
-      assertThat(server.run(printed("Its state")))
+      assertThat(server.run(printed("To see its state")))
           .contains("tern.service; enabled")
           .doesNotContain("WARN", "ERROR");
       assertThat(server.run("stat -c '%U %G %a' /var/lib/tern /etc/tern"))
