@@ -4,6 +4,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import java.nio.channels.ClosedChannelException;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -79,6 +80,10 @@ public final class TernClientException extends RuntimeException {
       return known;
     }
     Status status = Status.fromThrowable(cause);
+    // gRPC reports a connection that closes during a write as UNKNOWN.
+    if (status.getCause() instanceof ClosedChannelException) {
+      status = Status.UNAVAILABLE.withDescription(status.getDescription());
+    }
     Metadata trailers = trailers(cause);
     String said = trailers == null ? null : trailers.get(ERROR_CODE);
     String text = status.getDescription() == null ? cause.toString() : status.getDescription();

@@ -2,6 +2,8 @@ package io.tern.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
+import java.nio.channels.ClosedChannelException;
 import org.junit.jupiter.api.Test;
 
 /** How often and how soon things are tried again. */
@@ -32,6 +34,16 @@ class RetryPolicyTest {
   @Test
   void whatWouldBeRefusedAgainIsNotTriedAgain() {
     assertThat(POLICY.triesAgain(1, error(false))).isFalse();
+  }
+
+  @Test
+  void aConnectionThatClosesDuringAWriteIsTriedAgain() {
+    Status closed = Status.UNKNOWN.withCause(new ClosedChannelException());
+    TernClientException error = TernClientException.of(closed.asRuntimeException());
+
+    assertThat(error.code()).isEqualTo(TernClientException.UNAVAILABLE);
+    assertThat(POLICY.triesAgain(1, error)).isTrue();
+    assertThat(TernClientException.of(Status.UNKNOWN.asRuntimeException()).retryable()).isFalse();
   }
 
   private static TernClientException error(boolean retryable) {

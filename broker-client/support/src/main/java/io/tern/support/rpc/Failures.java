@@ -7,6 +7,7 @@ import io.tern.support.CommandFailure;
 import io.tern.support.Credentials;
 import io.tern.support.Exit;
 import io.tern.support.Printable;
+import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -16,6 +17,14 @@ public final class Failures {
       Metadata.Key.of("tern-error-code", Metadata.ASCII_STRING_MARSHALLER);
 
   private Failures() {}
+
+  /** The status of a call; UNAVAILABLE also if its connection closed during a write. */
+  public static Status status(Throwable failure) {
+    Status status = Status.fromThrowable(failure);
+    return status.getCause() instanceof ClosedChannelException
+        ? Status.UNAVAILABLE.withDescription(status.getDescription())
+        : status;
+  }
 
   /** The AWS error code; empty when no node has decided anything. */
   public static Optional<String> code(StatusRuntimeException refusal) {
@@ -115,7 +124,7 @@ public final class Failures {
       String message = said.isEmpty() ? code.get() : said + " (" + code.get() + ")";
       return new CommandFailure(Exit.FAILED, message, refusal);
     }
-    return switch (refusal.getStatus().getCode()) {
+    return switch (status(refusal).getCode()) {
       case UNAVAILABLE, CANCELLED ->
           new CommandFailure(
               Exit.UNREACHABLE, "the connection to the node broke: " + said, refusal);

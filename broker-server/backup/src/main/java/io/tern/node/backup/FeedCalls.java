@@ -7,6 +7,7 @@ import io.tern.node.config.WallClock;
 import io.tern.proto.cluster.FollowLogRequest;
 import io.tern.proto.cluster.LogBatch;
 import io.tern.state.limits.LogFeedLimits;
+import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -134,7 +135,7 @@ final class FeedCalls implements AutoCloseable {
 
     @Override
     public void onError(Throwable failure) {
-      events.add(new Event(this, null, Status.fromThrowable(failure)));
+      events.add(new Event(this, null, Failures.status(failure)));
     }
 
     @Override

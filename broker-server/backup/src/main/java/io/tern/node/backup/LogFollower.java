@@ -95,7 +95,7 @@ final class LogFollower {
     Status.Code code =
         failure instanceof FeedCalls.Broken broken
             ? broken.code
-            : Status.fromThrowable(failure).getCode();
+            : Failures.status(failure).getCode();
     return failures < ClusterLimits.BACKUP_ATTEMPTS
         && (failure instanceof BackupInterrupted || code == Status.Code.UNAVAILABLE);
   }
