@@ -20,6 +20,9 @@ public final class DiskLimits {
   /** What a replica writes in this many rounds, its regular checkpoints free in that time. */
   public static final int RECLAIM_TRAFFIC_ROUNDS = 60;
 
+  /** The log of this many rounds, two checkpoint intervals, is left to regular checkpoints. */
+  public static final int RECLAIM_LOG_ROUNDS = 600;
+
   /** Rounds between two pairs of extra checkpoints of one replica. */
   public static final int RECLAIM_PAUSE_ROUNDS = 5;
 

@@ -15,6 +15,7 @@ final class ReclaimPlan {
 
   private boolean diskIsLow;
   private long trafficBytes;
+  private long logTrafficBytes;
   private long toleratedBytes;
   private int checkpointsOwed;
   private int pauseRounds;
@@ -30,10 +31,15 @@ final class ReclaimPlan {
    *
    * @param fileBytes the size of the replica's open database
    * @param writtenBytes what it wrote since the last round
+   * @param nowAppendedBytes what it has appended to segments since it was opened
    */
-  void beginRound(long fileBytes, long writtenBytes, boolean diskIsLow) {
+  void beginRound(long fileBytes, long writtenBytes, long nowAppendedBytes, boolean diskIsLow) {
     this.diskIsLow = diskIsLow;
-    loggedBytes += writtenBytes;
+    long newLogBytes = writtenBytes + Math.max(0, nowAppendedBytes - appendedBytes);
+    appendedBytes = nowAppendedBytes;
+    loggedBytes += newLogBytes;
+    logTrafficBytes =
+        Math.max(newLogBytes * DiskLimits.RECLAIM_LOG_ROUNDS, logTrafficBytes / TRAFFIC_DECAY);
     pauseRounds = Math.max(0, pauseRounds - 1);
     trafficBytes =
         Math.max(writtenBytes * DiskLimits.RECLAIM_TRAFFIC_ROUNDS, trafficBytes / TRAFFIC_DECAY);
@@ -43,12 +49,6 @@ final class ReclaimPlan {
             DiskLimits.RECLAIM_LEAST_BYTES,
             DiskLimits.RECLAIM_ALWAYS_BYTES);
     toleratedBytes = diskIsLow ? DiskLimits.RECLAIM_LOW_DISK_BYTES : shareBytes + trafficBytes;
-  }
-
-  /** The log also holds what the open store has appended to segments, which is so much by now. */
-  void segmentsGrewTo(long nowAppendedBytes) {
-    loggedBytes += Math.max(0, nowAppendedBytes - appendedBytes);
-    appendedBytes = nowAppendedBytes;
   }
 
   /** From how many bytes of deleted rows a table is compacted in this round. */
@@ -61,9 +61,12 @@ final class ReclaimPlan {
    *
    * @param compactedBytes rows that are gone from the database; the log may still hold them
    * @param heldBytes files that only checkpoints still hold
+   * @param excessLogBytes how much larger the log is than what the replica stores. Rows that
+   *     RocksDB dropped by itself before any checkpoint held them show only here.
    */
-  void found(long compactedBytes, long heldBytes) {
-    long unusedBytes = Math.max(Math.max(compactedBytes, heldBytes), diskIsLow ? loggedBytes : 0);
+  void found(long compactedBytes, long heldBytes, long excessLogBytes) {
+    long logBytes = diskIsLow ? loggedBytes : excessLogBytes - logTrafficBytes;
+    long unusedBytes = Math.max(Math.max(compactedBytes, heldBytes), logBytes);
     if (checkpointsOwed == 0 && pauseRounds == 0 && unusedBytes >= toleratedBytes) {
       // Files and log are kept back to the oldest checkpoint, so all have to be replaced.
       checkpointsOwed = Checkpoints.KEPT;

@@ -9,9 +9,11 @@ import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.RaftSettings;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.raft.RoundWorker;
+import io.tern.node.raft.log.LogRecovery;
 import io.tern.node.raft.replica.Replica;
 import io.tern.state.PartitionId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -88,8 +90,9 @@ public final class SpaceReclaimer {
     Checkpoints checkpoints =
         new Checkpoints(settings.partitionFolder(partition.number()).resolve("checkpoints"));
     SegmentStore segments = replica.reader().segments();
-    plan.segmentsGrewTo(segments.appendedBytes());
-    plan.beginRound(space.fileBytes(), space.takeWrittenBytes(), reserve.isReached());
+    long fileBytes = space.fileBytes();
+    plan.beginRound(
+        fileBytes, space.takeWrittenBytes(), segments.appendedBytes(), reserve.isReached());
     long compactedBytes = 0;
     try {
       if (replica.shelf().deleteUnusedSegments(segments)) {
@@ -102,13 +105,27 @@ public final class SpaceReclaimer {
       }
       LOG.warn("Partition {} was not compacted", partition.number(), failure);
     }
-    plan.found(compactedBytes, space.bytesOnlyIn(checkpoints));
+    long logBytes = logBytesAfter(partition, replica.shelf().previous().index());
+    plan.found(
+        compactedBytes, space.bytesOnlyIn(checkpoints), logBytes - fileBytes - segments.bytes());
     if (plan.checkpointIsDue() && hasNewEntry(partition)) {
       node.takeCheckpoint(partition).join();
       plan.checkpointTaken();
     }
     if (plan.checkpointIsDue() && !hasNewEntry(partition)) {
       var _ = emptyEntry.apply(partition);
+    }
+  }
+
+  /** Of closed files. Earlier ones are retained for others, and no checkpoint frees them. */
+  private long logBytesAfter(PartitionId partition, long index) {
+    try {
+      return LogRecovery.segments(settings.logFolder(partition)).stream()
+          .filter(file -> !file.isOpen() && file.lastIndex() > index)
+          .mapToLong(file -> file.path().toFile().length())
+          .sum();
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot list the log of partition " + partition.number(), e);
     }
   }
 

@@ -9,13 +9,17 @@ class ReclaimPlanTest {
   private static final long MEBIBYTE = 1024 * 1024;
 
   private final ReclaimPlan plan = new ReclaimPlan();
+  private long excessLogBytes;
+  private long appendedBytesPerRound;
+  private long appendedBytes;
 
   /** Sizes in MiB; returns how many checkpoints these rounds take. */
   private int checkpointsIn(int rounds, long files, long written, long held, boolean diskIsLow) {
     int taken = 0;
     for (int round = 0; round < rounds; round++) {
-      plan.beginRound(files * MEBIBYTE, written * MEBIBYTE, diskIsLow);
-      plan.found(0, held * MEBIBYTE);
+      appendedBytes += appendedBytesPerRound;
+      plan.beginRound(files * MEBIBYTE, written * MEBIBYTE, appendedBytes, diskIsLow);
+      plan.found(0, held * MEBIBYTE, excessLogBytes);
       if (plan.checkpointIsDue()) {
         plan.checkpointTaken();
         taken++;
@@ -36,6 +40,16 @@ class ReclaimPlanTest {
     assertThat(checkpointsIn(10, 0, 100, 200, false)).isZero();
     assertThat(checkpointsIn(6, 0, 0, 200, false)).isEqualTo(2);
     assertThat(checkpointsIn(100, 0, 0, 0, false)).isZero();
+  }
+
+  @Test
+  void aLongLogIsShortenedOnlyWhenItsTrafficEnds() {
+    excessLogBytes = 128 * MEBIBYTE;
+    assertThat(checkpointsIn(100, 0, 1, 0, false)).isZero();
+    appendedBytesPerRound = MEBIBYTE;
+    assertThat(checkpointsIn(100, 0, 0, 0, false)).isZero();
+    appendedBytesPerRound = 0;
+    assertThat(checkpointsIn(4, 0, 0, 0, false)).isEqualTo(2);
   }
 
   @Test
