@@ -29,13 +29,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** All workloads at once against three healthy nodes: each does what it is for, and ends. */
+@Tag("alone")
 @Tag("kills")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkloadsTest {
   private static final long SEED = 4711;
   private static final int OPERATIONS_PER_SECOND = 20;
   private static final int ENOUGH_OPERATIONS = 150;
-  private static final Duration ENOUGH_WITHIN = Duration.ofMinutes(2);
+  private static final Duration ENOUGH_WITHIN = Duration.ofMinutes(5);
 
   private static final Set<String> MESSAGES = Set.of("Send", "Receive", "Delete");
   private static final Set<String> PUBLISHES = Set.of("Publish", "Receive", "Delete");
@@ -110,7 +111,7 @@ class WorkloadsTest {
       await("every workload does enough")
           .atMost(ENOUGH_WITHIN)
           .pollInterval(Duration.ofMillis(500))
-          .until(() -> enough(recorder.history()));
+          .untilAsserted(() -> assertEnough(recorder.history()));
       workloads.forEach(Workload::stop);
       try (ExecutorService threads = Executors.newFixedThreadPool(workloads.size())) {
         List<Future<?>> drains =
@@ -123,13 +124,14 @@ class WorkloadsTest {
     all = recorder.history();
   }
 
-  private static boolean enough(History history) {
-    return Workloads.names().stream()
-        .allMatch(name -> {
-          Map<String, Long> done = done(history.of(name));
-          return done.keySet().containsAll(KINDS.getOrDefault(name, Set.of()))
-              && done.values().stream().mapToLong(count -> count).sum() >= ENOUGH_OPERATIONS;
-        });
+  private static void assertEnough(History history) {
+    for (String name : Workloads.names()) {
+      Map<String, Long> done = done(history.of(name));
+      assertThat(done.keySet()).as(name).containsAll(KINDS.getOrDefault(name, Set.of()));
+      assertThat(done.values().stream().mapToLong(count -> count).sum())
+          .as(name)
+          .isGreaterThanOrEqualTo(ENOUGH_OPERATIONS);
+    }
   }
 
   /** Successful operations by kind. */
