@@ -105,7 +105,8 @@ public final class FunctionClient implements AutoCloseable {
   /** See {@link FunctionSender#send}. The function must be an ARN. */
   public CompletableFuture<Outcome> send(String function, String json, String traceHeader) {
     return events == null
-        ? CompletableFuture.completedFuture(new Outcome.Retry(0, "the node has no --lambda-url"))
+        ? CompletableFuture.completedFuture(
+            new Outcome.Blocked(0, "the node has no --lambda-url", "--lambda-url"))
         : events
             .send(function, json, traceHeader)
             .thenApply(outcome -> {

@@ -16,6 +16,7 @@ public final class FunctionSender {
       Pattern.compile(
           "UnrecognizedClient|InvalidSignature|IncompleteSignature|MissingAuthenticationToken"
               + "|security token included in the request is invalid");
+  private static final Pattern NO_FUNCTION = Pattern.compile("ResourceNotFound|Function not found");
 
   private final Egress egress;
   private final FunctionRequests requests;
@@ -57,18 +58,25 @@ public final class FunctionSender {
               "{\"lambdaRequestId\":\""
                   + Template.Escape.JSON.apply(answered.header("x-amzn-requestid"))
                   + "\"}");
-      case Outcome.Refused(int status, String reason) when deniesThisNode(answer) ->
+      case Outcome.Refused(int status, String reason)
+          when answer instanceof WebExchange.Answered refusal && isOfThisNode(refusal) ->
           new Outcome.Blocked(status, reason);
       case Outcome other -> other;
     };
   }
 
-  /** Any other 403 is the function's own refusal, which AWS does not retry either. */
-  private static boolean deniesThisNode(WebExchange.Answer answer) {
-    return answer instanceof WebExchange.Answered refusal
-        && (refusal.status() == 401
-            || (refusal.status() == 403
-                && BAD_KEY.matcher(refusal.header("x-amzn-errortype") + refusal.text()).find()));
+  /**
+   * Whether the node's credentials or its URL may be at fault. A proxy or a wrong path answers 404
+   * too, so only Lambda's own error proves that the function is missing.
+   */
+  private static boolean isOfThisNode(WebExchange.Answered refusal) {
+    String error = refusal.header("x-amzn-errortype") + refusal.text();
+    return switch (refusal.status()) {
+      case 401, 405, 407 -> true;
+      case 403 -> BAD_KEY.matcher(error).find();
+      case 404 -> !NO_FUNCTION.matcher(error).find();
+      default -> refusal.status() / 100 == 3;
+    };
   }
 
   private static CompletableFuture<Outcome> refused(String reason) {

@@ -42,6 +42,7 @@ class SendersTest {
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
   private final List<AutoCloseable> open = new ArrayList<>();
   private volatile int status = 200;
+  private volatile String errorType = "";
   private Receiver receiver = Receiver.answering(vertx, 200, "");
 
   @BeforeEach
@@ -52,6 +53,7 @@ class SendersTest {
             vertx,
             request -> {
               request.response().putHeader("x-amzn-RequestId", "id-1").putHeader("ETag", "1");
+              request.response().putHeader("x-amzn-ErrorType", errorType);
               var _ = request.response().setStatusCode(status).end("{\"ok\":1}");
             });
   }
@@ -144,16 +146,20 @@ class SendersTest {
 
   @ParameterizedTest
   @CsvSource({
-    "400, Refused",
-    "403, Refused",
-    "404, Refused",
-    "408, Retry",
-    "409, Retry",
-    "429, Retry",
-    "500, Retry"
+    "308, '', Blocked",
+    "400, '', Refused",
+    "403, '', Refused",
+    "404, '', Blocked",
+    "404, ResourceNotFoundException, Refused",
+    "405, '', Blocked",
+    "408, '', Retry",
+    "409, '', Retry",
+    "429, '', Retry",
+    "500, '', Retry"
   })
-  void aFunctionThatFails(int answered, String kind) throws IOException {
+  void aFunctionThatFails(int answered, String error, String kind) throws IOException {
     status = answered;
+    errorType = error;
     Senders senders = senders(new Functions(receiver.url(""), null), null, null, null);
 
     assertThat(
