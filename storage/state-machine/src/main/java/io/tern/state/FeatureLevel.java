@@ -102,7 +102,7 @@ public enum FeatureLevel {
       "2027-01-06",
       "Moves are bounded in bytes and wait while disks are full. TakeOut takes messages in flight and records their source."
           + " Waiting endpoint events have a common limit, and a removal names the nodes that must stay."
-          + " A subscription can have a chosen ID.");
+          + " A subscription can have a chosen ID, and any number of deliveries in flight.");
 
   private final int level;
   private final String since;

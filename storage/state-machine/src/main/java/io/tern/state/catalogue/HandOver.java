@@ -190,11 +190,12 @@ final class HandOver {
         ArchivePolicy.millis(topic.attributes()));
   }
 
-  /** No caller can name such a queue: there is a slash in it. */
   private static QueueSettings deliverySettings(
       TopicDefinition topic, SubscriptionDefinition subscription) {
     String prefix =
-        SubscriberLists.isBroadcasts(subscription) ? SubscriberLists.QUEUE_PREFIX : "sns/";
+        SubscriberLists.isBroadcasts(subscription)
+            ? SubscriberLists.QUEUE_PREFIX
+            : QueueSettings.DELIVERY_PREFIX;
     return new QueueSettings(
         new QueueName(topic.name().account(), prefix + subscription.subscription().number()),
         Limits.DELIVERY_VISIBILITY_MILLIS,

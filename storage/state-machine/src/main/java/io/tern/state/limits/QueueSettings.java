@@ -18,6 +18,9 @@ public record QueueSettings(
     boolean fifo,
     @Nullable Redrive redrive) {
 
+  /** Begins the name of a subscription's queue. No caller can give a name with a slash. */
+  public static final String DELIVERY_PREFIX = "sns/";
+
   /** A dead-letter queue that exists, and how many receives a message may have. */
   public record Redrive(MoveTarget target, int maxReceiveCount) {}
 
@@ -31,6 +34,14 @@ public record QueueSettings(
         millis(attributes, QueueAttributes.MESSAGE_RETENTION_PERIOD),
         attributes.containsKey(QueueAttributes.FIFO_QUEUE),
         redrive);
+  }
+
+  /**
+   * A subscription's queue has no such limit. Its deliveries are in flight while they wait for a
+   * retry, and the backlog of one recipient must not keep those of the others from being received.
+   */
+  public int mostInFlight() {
+    return name.name().startsWith(DELIVERY_PREFIX) ? Integer.MAX_VALUE : Limits.IN_FLIGHT_MESSAGES;
   }
 
   private static long millis(SortedMap<String, String> attributes, String name) {

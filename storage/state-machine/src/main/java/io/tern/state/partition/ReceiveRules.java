@@ -80,7 +80,7 @@ final class ReceiveRules {
       // Too many expired messages are in the way; ticks are removing them.
       return NOTHING;
     }
-    int room = room(queue, expiredUpTo);
+    int room = room(state, queue, expiredUpTo);
     if (room <= 0) {
       return fifo
           ? NOTHING
@@ -92,8 +92,12 @@ final class ReceiveRules {
   }
 
   /** How many messages may still go in flight once the expired ones are gone. */
-  private static int room(QueueView queue, long expiredUpTo) {
-    int room = Limits.IN_FLIGHT_MESSAGES - queue.inFlight();
+  private static int room(PartitionView state, QueueView queue, long expiredUpTo) {
+    int most =
+        FeatureLevel.BOUNDED_MOVES.in(state.logic())
+            ? queue.settings().mostInFlight()
+            : Limits.IN_FLIGHT_MESSAGES;
+    int room = most - queue.inFlight();
     return room < Limits.BATCH_ENTRIES && expiredUpTo > 0
         ? room + queue.inFlightUpTo(expiredUpTo)
         : room;

@@ -9,7 +9,6 @@ import io.tern.state.index.PageFormat;
 import io.tern.state.index.PagedMap;
 import io.tern.state.index.RowReader;
 import io.tern.state.index.RowWriter;
-import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.QueueImage.Attempt;
 import io.tern.state.queue.QueueImage.MessageRange;
@@ -101,7 +100,7 @@ public final class StandardQueue extends MessageQueue {
 
   @Override
   public QueueGauge gauge(long nowMillis, long retentionClockMillis) {
-    boolean overLimit = inFlight() >= Limits.IN_FLIGHT_MESSAGES;
+    boolean overLimit = inFlight() >= settings().mostInFlight();
     return new QueueGauge(
         queue(),
         version(),
