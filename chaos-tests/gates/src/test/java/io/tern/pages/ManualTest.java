@@ -45,13 +45,13 @@ class ManualTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"docs/", "docs/decisions/"})
+  @ValueSource(strings = {"docs/", "docs/design/"})
   void theIndexNamesEveryPage(String folder) {
     List<String> named = page(folder + "README.md").links();
     assertThat(
             PAGES.stream()
                 .map(Page::path)
-                .filter(path -> path.matches(folder + "(?!decisions/).+") && !named.contains(path)))
+                .filter(path -> path.matches(folder + "(?!design/).+") && !named.contains(path)))
         .containsExactly(folder + "README.md");
   }
 

@@ -1,4 +1,7 @@
-/** Runs the tests of all modules in one pool of JVMs, and reports on them. See decision 0107. */
+/**
+ * Runs the tests of all modules in one pool of JVMs, and reports on them. See
+ * docs/design/testing.md.
+ */
 @NullMarked
 package io.tern.runner;
 

@@ -9,7 +9,7 @@ import io.tern.state.limits.ClusterLimits;
  *
  * <p>The backup does not show what was given out after it, by the original cluster or by another
  * one restored from it. The counters therefore jump to a number computed from the entry's wall
- * clock, which grows faster than any cluster counts. See docs/decisions/0075.
+ * clock, which grows faster than any cluster counts. See docs/design/backup.md.
  */
 public final class RestoreRules {
   private static final long SECOND_MILLIS = 1_000;

@@ -1,4 +1,7 @@
-/** Property-based tests on JUnit: seeded random input, shrinking and replay. See decision 0074. */
+/**
+ * Property-based tests on JUnit: seeded random input, shrinking and replay. See
+ * docs/design/testing.md.
+ */
 @NullMarked
 package io.tern.property;
 

@@ -34,8 +34,8 @@ import java.util.function.Consumer;
 
 /**
  * Backs a cluster up, in as many attempts as it takes: what one of them has copied the next need
- * not copy again. Why the checkpoints of all partitions fit together is in
- * docs/decisions/0044-backup.md. Used by {@link BackupJob}.
+ * not copy again. Why the checkpoints of all partitions fit together is in docs/design/backup.md.
+ * Used by {@link BackupJob}.
  */
 final class BackupRun {
   private static final long MEBIBYTE = 1024 * 1024;

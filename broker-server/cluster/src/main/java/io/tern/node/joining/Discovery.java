@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the other members by a DNS name that leads to all nodes, at the first start only: what it
  * finds stays in the data folder. {@link Joining} goes on with it as with a list that somebody
- * wrote. Why so: docs/decisions/0047-discovery.md.
+ * wrote. Why so: docs/design/cluster.md.
  */
 public final class Discovery {
   private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);

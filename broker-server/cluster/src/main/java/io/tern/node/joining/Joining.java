@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds out which peer of which cluster this node is, by asking the others when its disk is empty.
  * The node does it first of all, since a disk that was lost must not vote under its old name. Why
- * so: docs/decisions/0042-replicas-that-move.md.
+ * so: docs/design/cluster.md.
  */
 public final class Joining {
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Helps the replicas of this node that make no progress while their group does: with a new leader,
- * a reopening, and at last a rebuild (decision 0126). {@link RaftMaintenance} calls it once a
- * second, from one thread.
+ * a reopening, and at last a rebuild (docs/design/replication.md). {@link RaftMaintenance} calls it
+ * once a second, from one thread.
  */
 public final class StalledReplicas {
 

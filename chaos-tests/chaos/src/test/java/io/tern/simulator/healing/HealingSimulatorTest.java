@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tries to break the argument of decision 0064; {@code make simulate} tries longer. */
+/**
+ * Tries to break the argument of docs/design/replication.md; {@code make simulate} tries longer.
+ */
 @Tag("once")
 class HealingSimulatorTest {
   /** A history here costs less than a hundredth of one of the whole cluster. */

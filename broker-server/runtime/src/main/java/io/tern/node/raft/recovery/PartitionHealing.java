@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings one damaged replica back from the others while Ratis does not know of it here, so that it
  * neither votes nor acknowledges meanwhile. {@code RaftNode} runs it on a thread of its own. Why it
- * may forget what it had is in docs/decisions/0064-healing-while-members-change.md.
+ * may forget what it had is in docs/design/replication.md.
  */
 public final class PartitionHealing {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionHealing.class);

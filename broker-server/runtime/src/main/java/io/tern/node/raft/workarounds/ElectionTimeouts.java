@@ -98,7 +98,7 @@ public final class ElectionTimeouts {
 
   /**
    * Makes a replica ask this class for its timeouts. Ratis keeps them in a final field and has no
-   * way to change them, hence the reflection; see decision 0073.
+   * way to change them, hence the reflection; see docs/design/replication.md.
    */
   public void govern(RaftServer.Division replica) {
     try {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses how far ahead Ratis fills one partition's log with zeros. Filling makes the fsync of a
  * small entry cheaper, but writes every byte twice, so it is turned down while the log carries
- * mostly large entries. Used by {@code SegmentMaintenance}; see decision 0081.
+ * mostly large entries. Used by {@code SegmentMaintenance}; see docs/design/replication.md.
  */
 public final class LogPreallocation {
   public static final long USUAL_BYTES = 1L << 20;

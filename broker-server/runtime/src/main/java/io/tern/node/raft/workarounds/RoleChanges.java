@@ -18,7 +18,7 @@ import org.apache.ratis.util.LifeCycle;
 
 /**
  * Lets a partition elect a leader while a replica gains or loses its vote. Ratis has no API for
- * these corrections, hence the reflection; see decision 0042.
+ * these corrections, hence the reflection; see docs/design/cluster.md.
  */
 public final class RoleChanges {
   private RoleChanges() {}

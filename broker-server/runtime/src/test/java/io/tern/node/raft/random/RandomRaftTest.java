@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs real Ratis and RocksDB through seeded faults (decision 0127). A seed repeats the episodes,
- * but not the schedule of the threads.
+ * Runs real Ratis and RocksDB through seeded faults (docs/design/testing.md). A seed repeats the
+ * episodes, but not the schedule of the threads.
  */
 class RandomRaftTest {
 
