@@ -49,6 +49,16 @@ public final class FunctionSender {
     return requests.send(function, request, egress::exchange).thenApply(FunctionSender::outcome);
   }
 
+  /**
+   * The outcome for a sender that has a dead-letter queue. That queue keeps the message, so any 404
+   * may be taken for a missing function, as at AWS.
+   */
+  public static Outcome withDeadLetterQueue(Outcome outcome) {
+    return outcome instanceof Outcome.Blocked(int status, String reason, _) && status == 404
+        ? new Outcome.Refused(status, reason)
+        : outcome;
+  }
+
   /** What AWS's delivery log tells of an invocation is the id that Lambda gave it. */
   private static Outcome outcome(WebExchange.Answer answer) {
     return switch (WebExchange.outcomeOfService(answer)) {

@@ -119,13 +119,13 @@ class GatewayTest {
 
   @Test
   void whatAGatewayRefusesIsADeadLetter() {
-    gateway.answer("/2015-03-31/functions/invalid/invocations", 400);
+    gateway.answer("/2015-03-31/functions/missing/invocations", 404);
     String dead = sqs.createQueue(r -> r.queueName("dead-functions")).queueUrl();
-    String topic = topic("refusing-function", Map.of());
+    String topic = topic("no-function", Map.of());
     subscribe(
         topic,
         "lambda",
-        FUNCTION + "invalid",
+        FUNCTION + "missing",
         Map.of("RedrivePolicy", "{\"deadLetterTargetArn\":\"" + Sns.queueArn(dead) + "\"}"));
     sns.publish(r -> r.topicArn(topic).message("m"));
 

@@ -3,6 +3,7 @@ package io.tern.node.delivery;
 import io.tern.node.outbound.CallSlots;
 import io.tern.node.outbound.CallSlots.Slot;
 import io.tern.node.outbound.Destination;
+import io.tern.node.outbound.FunctionSender;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.tracing.RequestTrace;
 import io.tern.proto.content.TopicMessage;
@@ -88,6 +89,10 @@ final class DeliveryCall {
     return ports
         .sender()
         .send(traced)
+        .thenApply(outcome ->
+            plain instanceof RenderedDelivery.FunctionCall && to.deadLetter() != null
+                ? FunctionSender.withDeadLetterQueue(outcome)
+                : outcome)
         .whenComplete((outcome, _) -> trace.end(outcome == null ? "" : outcome.error(), () -> {}));
   }
 

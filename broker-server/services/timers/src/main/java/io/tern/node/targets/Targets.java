@@ -6,6 +6,7 @@ import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.metrics.FunctionMetrics;
 import io.tern.node.outbound.FunctionClient;
+import io.tern.node.outbound.FunctionSender;
 import io.tern.node.outbound.Outcome;
 import io.tern.node.outbound.Quotes;
 import io.tern.node.queues.QueueRouter;
@@ -160,8 +161,7 @@ public final class Targets implements AutoCloseable {
       case STREAM -> call(delivery, TargetRequests.toStream(route, body(delivery)));
       case DELIVERY_STREAM ->
           call(delivery, TargetRequests.toDeliveryStream(route, body(delivery)));
-      case FUNCTION ->
-          result(delivery, functions().send(arn, body(delivery), delivery.getTraceHeader()).join());
+      case FUNCTION -> invoke(delivery, arn);
       case BUS -> {
         buses.join().accept(delivery.toBuilder().setBody(body(delivery)).build());
         yield new Sent();
@@ -212,6 +212,15 @@ public final class Targets implements AutoCloseable {
   private Sent call(Delivery delivery, TargetRequests.Call call) {
     var _ = handlers.join().handle(call.operation(), caller(delivery), call.request()).join();
     return new Sent();
+  }
+
+  private Result invoke(Delivery delivery, String arn) {
+    Outcome outcome = functions().send(arn, body(delivery), delivery.getTraceHeader()).join();
+    return result(
+        delivery,
+        delivery.getRoute().hasDeadLetters()
+            ? FunctionSender.withDeadLetterQueue(outcome)
+            : outcome);
   }
 
   private static Result result(Delivery delivery, Outcome outcome) {
