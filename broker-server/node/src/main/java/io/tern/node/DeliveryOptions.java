@@ -22,10 +22,6 @@ import picocli.CommandLine;
 
 /** The options of {@code tern serve} that say how notifications reach the world. */
 final class DeliveryOptions {
-  private static final int LEAST_BATCH_BYTES = 1_024;
-  private static final int BATCH_BYTES = 16 * 1_048_576;
-  private static final int BATCH_SECONDS = 900;
-
   @CommandLine.Option(
       names = "--delivery-allow",
       split = ",",
@@ -133,43 +129,6 @@ final class DeliveryOptions {
   private String pushBody = "";
 
   @CommandLine.Option(
-      names = "--firehose-url",
-      defaultValue = "",
-      description =
-          "The URL that batches for Firehose subscriptions are posted to. It may contain"
-              + " {stream}.")
-  private String streamUrl = "";
-
-  @CommandLine.Option(
-      names = "--firehose-bucket",
-      defaultValue = "",
-      description =
-          "The URL of an S3 bucket to write those batches to instead. It may contain {stream}."
-              + " Delivery streams use --firehose-store, not this option.")
-  private String bucketUrl = "";
-
-  @CommandLine.Option(
-      names = "--firehose-prefix",
-      defaultValue = "{stream}/",
-      description = "The prefix of the object names in that bucket (default: ${DEFAULT-VALUE}).")
-  private String streamPrefix = "";
-
-  @CommandLine.Option(
-      names = "--firehose-bytes",
-      defaultValue = "5242880",
-      description =
-          "A Firehose batch is written as soon as it has this many bytes (default:"
-              + " ${DEFAULT-VALUE}).")
-  private int streamBytes;
-
-  @CommandLine.Option(
-      names = "--firehose-seconds",
-      defaultValue = "60",
-      description =
-          "The longest time for which a Firehose batch is buffered (default: ${DEFAULT-VALUE}).")
-  private int streamSeconds;
-
-  @CommandLine.Option(
       names = "--firehose-store",
       defaultValue = "",
       paramLabel = "URL",
@@ -261,7 +220,6 @@ final class DeliveryOptions {
         functionUrl.isEmpty() ? null : new DeliveryConfig.Functions(functionUrl, credentials),
         smsUrl.isEmpty() ? null : new Gateway(smsUrl, smsMethod, smsHeaders, smsBody, smsOptedOut),
         pushUrl.isEmpty() ? null : new Gateway(pushUrl, pushMethod, pushHeaders, pushBody),
-        streams(credentials),
         new DeliveryConfig.Firehose(
             store(credentials), schemas.isEmpty() ? null : Path.of(schemas)),
         new DeliveryConfig.Ceilings(
@@ -338,29 +296,6 @@ final class DeliveryOptions {
     } catch (IllegalArgumentException mistake) {
       throw new IllegalArgumentException("--delivery-allow: " + mistake.getMessage(), mistake);
     }
-  }
-
-  private DeliveryConfig.@Nullable Streams streams(@Nullable CredentialsSource credentials) {
-    if (streamUrl.isEmpty() && bucketUrl.isEmpty()) {
-      return null;
-    }
-    require(
-        streamUrl.isEmpty() || bucketUrl.isEmpty(),
-        "--firehose-url and --firehose-bucket cannot be used together");
-    require(
-        streamBytes >= LEAST_BATCH_BYTES && streamBytes <= BATCH_BYTES,
-        "--firehose-bytes must be between " + LEAST_BATCH_BYTES + " and " + BATCH_BYTES);
-    require(
-        streamSeconds >= 0 && streamSeconds <= BATCH_SECONDS,
-        "--firehose-seconds must be between 0 and " + BATCH_SECONDS);
-    boolean isBucket = streamUrl.isEmpty();
-    return new DeliveryConfig.Streams(
-        isBucket ? bucketUrl : streamUrl,
-        isBucket,
-        streamPrefix,
-        streamBytes,
-        1_000L * streamSeconds,
-        credentials);
   }
 
   static int upTo(int most, String option, int value) {

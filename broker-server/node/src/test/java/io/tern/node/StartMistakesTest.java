@@ -67,8 +67,6 @@ class StartMistakesTest {
         "--lambda-url|functions",
         "--sms-url|gateway",
         "--push-url|gateway",
-        "--firehose-url|streams",
-        "--firehose-bucket|bucket",
         "--firehose-store|minio",
       })
   void aWrongValueIsNamedWithItsOption(String option, String value) {
@@ -98,8 +96,6 @@ class StartMistakesTest {
         "--cluster-secret-file a --node-certificate b|use only one of",
         "--sms-url http://a/{who}|{who}",
         "--sms-url http://a --sms-headers Accept|--sms-headers",
-        "--firehose-url http://a --firehose-bytes 1|--firehose-bytes",
-        "--firehose-url http://a --firehose-bucket http://b|cannot be used together",
         "--firehose-store http://a|needs --firehose-store-buckets and --delivery-access-key with --delivery-secret-key",
         "--firehose-store http://a --delivery-access-key k|--firehose-store-buckets and --delivery-secret-key",
         "--firehose-store http://a --firehose-store-buckets b|needs --delivery-access-key",

@@ -87,9 +87,8 @@ class TraceRightsTest {
     String id = things.call("sns Publish TopicArn={topic} Message=tea").get("MessageId");
 
     String reason = "the delivery stream " + stream + " does not exist";
-    assertThat(node.awaitOutput(node.owner, "trace " + id, "dropped")).contains(reason);
-    assertThat(node.logLine("notifications are dropped", "traced-lost"))
-        .contains("misspelt does not exist");
+    assertThat(node.awaitOutput(node.owner, "trace " + id, reason)).doesNotContain("dropped");
+    assertThat(node.logLine("a destination is failing", "misspelt")).contains(stream);
     node.awaitOutput(node.owner, "topology --topic traced-lost", "delivery stream does not exist");
   }
 

@@ -50,8 +50,6 @@ class RecipientFeedbackTest {
                   "--push-url=" + gateway.url(),
                   "--push-body={pushType} {priority} {collapseId} {topic} {bundleId}",
                   "--lambda-url=" + gateway.url(),
-                  "--firehose-url=" + gateway.url(),
-                  "--firehose-seconds=0",
                   "--delivery-allow=127.0.0.1",
                   "--sms-body={to} {text} {senderId} {type} {originationNumber}",
                   "--sms-opted-out=\"code\": ?21610"),
@@ -306,7 +304,7 @@ class RecipientFeedbackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"HTTP", "Lambda", "Firehose", "Application"})
+  @ValueSource(strings = {"HTTP", "Lambda", "Application"})
   void theFeedbackAttributesOfATopicChooseWhatIsLogged(String protocol) throws IOException {
     Map<String, String> attributes =
         Map.of(
@@ -337,14 +335,10 @@ class RecipientFeedbackTest {
     String endpoint =
         switch (protocol) {
           case "lambda" -> "arn:aws:lambda:us-east-1:000000000000:function:logged";
-          case "firehose" -> "arn:aws:firehose:us-east-1:000000000000:deliverystream/logged";
           case "http" -> gateway.url();
           default -> node.device(node.application("GCM", "logged", keys.serviceAccount()), 1);
         };
-    Map<String, String> attributes =
-        protocol.equals("firehose") ? Map.of("SubscriptionRoleArn", ROLE) : Map.of();
-    node.sns.subscribe(
-        r -> r.topicArn(topic).protocol(protocol).endpoint(endpoint).attributes(attributes));
+    node.sns.subscribe(r -> r.topicArn(topic).protocol(protocol).endpoint(endpoint));
     if (protocol.equals("http")) {
       eventually(() -> assertThat(texts).isNotEmpty());
       node.sns.confirmSubscription(

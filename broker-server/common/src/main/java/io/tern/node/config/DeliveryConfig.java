@@ -23,7 +23,6 @@ public record DeliveryConfig(
     @Nullable Functions functions,
     @Nullable Gateway textMessages,
     @Nullable Gateway push,
-    @Nullable Streams streams,
     Firehose firehose,
     Ceilings ceilings,
     PushConfig providers,
@@ -36,8 +35,7 @@ public record DeliveryConfig(
       @Nullable Mail mail,
       @Nullable Functions functions,
       @Nullable Gateway textMessages,
-      @Nullable Gateway push,
-      @Nullable Streams streams) {
+      @Nullable Gateway push) {
     this(
         allowed,
         authorities,
@@ -45,7 +43,6 @@ public record DeliveryConfig(
         functions,
         textMessages,
         push,
-        streams,
         new Firehose(null, null),
         Ceilings.DEFAULT,
         PushConfig.OFF,
@@ -54,33 +51,7 @@ public record DeliveryConfig(
 
   /** Only http and https endpoints on public addresses. */
   public static final DeliveryConfig PUBLIC_WEB =
-      new DeliveryConfig(List.of(), null, null, null, null, null, null);
-
-  /** The same for a node in test mode, which does not hold Firehose records back for a batch. */
-  public DeliveryConfig unbuffered() {
-    Streams atOnce =
-        streams == null
-            ? null
-            : new Streams(
-                streams.url(),
-                streams.isBucket(),
-                streams.prefix(),
-                streams.batchBytes(),
-                0,
-                streams.credentials());
-    return new DeliveryConfig(
-        allowed,
-        authorities,
-        mail,
-        functions,
-        textMessages,
-        push,
-        atOnce,
-        firehose,
-        ceilings,
-        providers,
-        proxy);
-  }
+      new DeliveryConfig(List.of(), null, null, null, null, null);
 
   /**
    * The most that a node does at once for one destination.
@@ -142,23 +113,6 @@ public record DeliveryConfig(
       return "Gateway[" + method + " " + URI.create(url.replaceAll("[{}]", "")).getHost() + "]";
     }
   }
-
-  /**
-   * Where the batches of streams go: posted to a URL, or put as objects into a bucket.
-   *
-   * @param url the URL batches are posted to, or of the bucket; may hold {@code {stream}}
-   * @param isBucket true to put objects
-   * @param prefix of object keys; may hold {@code {stream}}
-   * @param batchBytes a batch this big goes at once
-   * @param batchMillis longest wait of a record for others
-   */
-  public record Streams(
-      String url,
-      boolean isBucket,
-      String prefix,
-      int batchBytes,
-      long batchMillis,
-      @Nullable CredentialsSource credentials) {}
 
   /**
    * What the destinations of delivery streams may use.

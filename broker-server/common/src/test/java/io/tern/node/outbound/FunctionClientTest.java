@@ -248,7 +248,7 @@ class FunctionClientTest {
     DeliveryConfig.Functions functions = new DeliveryConfig.Functions(lambdaUrl, null);
     return new FunctionClient(
         vertx,
-        new DeliveryConfig(List.of(), null, null, functions, null, null, null),
+        new DeliveryConfig(List.of(), null, null, functions, null, null),
         WallClock.system(),
         new FunctionMetrics(new ResourceSamples()));
   }

@@ -57,21 +57,17 @@ class FirehoseOperationTest {
   private static final Duration WITHIN = Duration.ofMinutes(2);
   private static final String DENIED = "AccessDeniedException";
 
-  private final WebReceiver gateway = WebReceiver.start();
   private final TernCluster cluster =
       ClosedRun.startClosed(
           spec("closed-firehose")
               .withFlags(
                   "--audit-data",
-                  "--log-format=json",
-                  "--firehose-url=" + gateway.url("/{stream}"),
-                  "--firehose-seconds=1"));
+                  "--log-format=json"));
   private final Firehose owner = new Firehose(cluster.endpoints(), ClosedRun.OWNER);
 
   @AfterAll
   void stop() {
     cluster.close();
-    gateway.close();
   }
 
   private static ClusterSpec spec(String name) {
@@ -166,7 +162,9 @@ class FirehoseOperationTest {
   }
 
   @Test
-  void aSubscriptionUsesTheNodesOptionsUnlessItsDeliveryStreamExists() throws IOException {
+  @Tag("smoke")
+  @Tag("system")
+  void aSubscriptionNeedsPermissionAndWaitsForItsDeliveryStream() throws IOException {
     var _ = user("bert", "arn:aws:sns:*:*:*");
     try (Collector collector = new Collector();
         SnsClient bert =
@@ -177,7 +175,7 @@ class FirehoseOperationTest {
                 SnsClient.builder(),
                 cluster.endpoints().getFirst(),
                 AwsClients.key(ClosedRun.OWNER))) {
-      String arn = owner.create("created", toEndpoint(collector.url("/"), "k"));
+      String arn = "arn:aws:firehose:us-east-1:000000000000:deliverystream/later";
       String topic = bert.createTopic(r -> r.name("news")).topicArn();
       BiConsumer<SnsClient, String> subscribe =
           (sns, endpoint) ->
@@ -191,30 +189,14 @@ class FirehoseOperationTest {
       assertThatThrownBy(() -> subscribe.accept(bert, arn))
           .hasMessageContaining("firehose:PutRecordBatch");
       subscribe.accept(root, arn);
-      subscribe.accept(bert, arn.replace("created", "configured"));
       bert.publish(r -> r.topicArn(topic).message("tea"));
+      await()
+          .atMost(WITHIN)
+          .until(() -> cluster.node(0).metrics().contains("destination=\"" + arn));
 
-      assertThat(gateway.next("/configured").body()).isEqualTo("tea\n");
+      assertThat(owner.create("later", toEndpoint(collector.url("/"), "k"))).isEqualTo(arn);
+
       await().atMost(WITHIN).until(() -> collector.records().equals(List.of("tea\n")));
-    }
-  }
-
-  @Test
-  void withoutThoseOptionsAFutureDeliveryStreamNeedsThePermissionToo() {
-    try (TernCluster plain = ClosedRun.startClosed(spec("closed-no-gateway"));
-        SnsClient bert =
-            AwsClients.client(
-                SnsClient.builder(), plain.endpoints().getFirst(), AwsClients.key("bert"))) {
-      var _ = user(plain, "bert", "arn:aws:sns:*:*:*");
-      String topic = bert.createTopic(r -> r.name("news")).topicArn();
-
-      assertThatThrownBy(() ->
-              bert.subscribe(r ->
-                  r.topicArn(topic)
-                      .protocol("firehose")
-                      .endpoint("arn:aws:firehose:us-east-1:000000000000:deliverystream/later")
-                      .attributes(Map.of("SubscriptionRoleArn", ROLE))))
-          .hasMessageContaining("firehose:PutRecordBatch");
     }
   }
 

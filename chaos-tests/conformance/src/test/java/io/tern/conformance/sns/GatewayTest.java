@@ -36,7 +36,6 @@ import software.amazon.awssdk.services.sqs.model.Message;
 @Tag("connectors")
 class GatewayTest {
   private static final String FUNCTION = "arn:aws:lambda:us-east-1:000000000000:function:";
-  private static final String STREAM = "arn:aws:firehose:us-east-1:000000000000:deliverystream/";
   private static final Pattern LINK = Pattern.compile("http://\\S+");
   private static final long PATIENT_MILLIS = 30_000;
 
@@ -59,9 +58,7 @@ class GatewayTest {
                     "--smtp-from=no-reply@tern.example",
                     "--lambda-url=" + gateway.url(""),
                     "--sms-url=" + gateway.url("/sms"),
-                    "--push-url=" + gateway.url("/push"),
-                    "--firehose-url=" + gateway.url("/streams/{stream}"),
-                    "--firehose-seconds=1"));
+                    "--push-url=" + gateway.url("/push")));
     sns = SnsSdkClient.of(cluster.endpoints().getFirst());
     sqs = SdkClient.of(cluster.endpoints().getLast());
   }
@@ -183,28 +180,6 @@ class GatewayTest {
                     sns.getEndpointAttributes(r -> r.endpointArn(device))
                         .attributes()
                         .get("Enabled")));
-  }
-
-  @Test
-  void recordsOfAStreamComeByTheLine() {
-    String topic = topic("stream", Map.of());
-    subscribe(
-        topic,
-        "firehose",
-        STREAM + "orders",
-        Map.of(
-            "RawMessageDelivery",
-            "true",
-            "SubscriptionRoleArn",
-            "arn:aws:iam::000000000000:role/stream"));
-    sns.publish(r -> r.topicArn(topic).message("one "));
-    sns.publish(r -> r.topicArn(topic).message("two"));
-
-    StringBuilder lines = new StringBuilder();
-    while (lines.length() < "one \ntwo\n".length()) {
-      lines.append(gateway.next("/streams/orders").body());
-    }
-    assertThat(lines.toString().lines()).containsExactlyInAnyOrder("one ", "two");
   }
 
   /**

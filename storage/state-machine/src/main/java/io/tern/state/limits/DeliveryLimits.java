@@ -20,7 +20,7 @@ public final class DeliveryLimits {
   /** Names that are looked up at once; a silent name server holds one for ten seconds. */
   public static final int EGRESS_LOOKUPS = 64;
 
-  /** Connections of a node to one host for confirmations, and for the batches of streams. */
+  /** Connections of a node to one host for confirmations. */
   public static final int EGRESS_CONNECTIONS_PER_HOST = 16;
 
   /** Requests that may wait for a connection to one host. */
@@ -128,11 +128,8 @@ public final class DeliveryLimits {
   /** Mails that may wait for a connection to the mail server. */
   public static final int MAILS_WAITING = 256;
 
-  /** Records of one batch to a delivery stream. */
-  public static final int STREAM_BATCH_RECORDS = 1_000;
-
-  /** Bytes of records that wait at a node for their batch or are on their way. */
-  public static final long STREAM_BYTES_HELD = 64L * 1_048_576;
+  /** Records of one subscription to a delivery stream that may be under way. */
+  public static final int SUBSCRIPTION_RECORDS = 1_000;
 
   /** How often a failed delivery tries again at once to leave for its dead-letter queue. */
   public static final int GIVE_UP_RETRIES = 100;

@@ -18,10 +18,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Finds what a request is about, for the permission check. What the delivery stream itself does is
  * checked by {@link io.tern.node.api.ConnectorAccess}.
- *
- * @param hasGateway whether the node has --firehose-bucket or --firehose-url
  */
-record DeliveryStreamResolver(DeliveryStreamDirectory directory, boolean hasGateway)
+record DeliveryStreamResolver(DeliveryStreamDirectory directory)
     implements ResourceResolver {
   @Override
   public CompletableFuture<Resources> resolve(Right right, Caller caller, Message request) {
@@ -52,15 +50,10 @@ record DeliveryStreamResolver(DeliveryStreamDirectory directory, boolean hasGate
     return DeliveryStreamName.ofArn(arn).map(name -> directory.about(action, name));
   }
 
-  /** Where the node's options stand in for a missing delivery stream, no permission is needed. */
   private CompletableFuture<Resources> subscribed(
       String action, Caller caller, DeliveryStreamName name) {
     return directory
         .upToDate(caller.home())
-        .thenApply(_ ->
-            Resources.of(
-                hasGateway && directory.known(name).isEmpty()
-                    ? List.of()
-                    : List.of(directory.about(action, name))));
+        .thenApply(_ -> Resources.of(List.of(directory.about(action, name))));
   }
 }

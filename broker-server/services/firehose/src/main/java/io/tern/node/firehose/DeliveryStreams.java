@@ -73,11 +73,11 @@ public final class DeliveryStreams implements LeaderComponent {
     if (name == null) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    // The mirror may be behind, and without the node's options the notification would be refused.
-    boolean isSafe =
-        directory.known(name).isPresent() || streams.node().config().delivery().streams() != null;
+    // The mirror may be behind.
     CompletableFuture<Void> informed =
-        isSafe ? CompletableFuture.completedFuture(null) : directory.upToDate(HOME);
+        directory.known(name).isPresent()
+            ? CompletableFuture.completedFuture(null)
+            : directory.upToDate(HOME);
     return informed
         .thenCompose(_ ->
             directory.known(name).isPresent()

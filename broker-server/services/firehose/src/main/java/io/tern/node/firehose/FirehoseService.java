@@ -34,12 +34,8 @@ public final class FirehoseService implements Service {
           .withErrors(Map.of(ErrorCode.SERVICE_UNAVAILABLE, FirehoseError.UNAVAILABLE));
   private final DeliveryStreams deliveryStreams;
 
-  private final boolean hasGateway;
-
   public FirehoseService(NodeContext node, KinesisService kinesis) throws IOException {
     this.deliveryStreams = new DeliveryStreams(kinesis.streams(), new Destinations(node));
-
-    this.hasGateway = node.config().delivery().streams() != null;
   }
 
   /** For topics, which write to them, and for the console. */
@@ -68,7 +64,7 @@ public final class FirehoseService implements Service {
 
   @Override
   public ResourceResolver resolver() {
-    return new DeliveryStreamResolver(deliveryStreams.directory(), hasGateway);
+    return new DeliveryStreamResolver(deliveryStreams.directory());
   }
 
   @Override

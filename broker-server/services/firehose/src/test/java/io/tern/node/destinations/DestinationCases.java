@@ -163,7 +163,6 @@ abstract class DestinationCases {
         null,
         null,
         null,
-        null,
         new DeliveryConfig.Firehose(
             new DeliveryConfig.Store(
                 url + "/store",

@@ -110,7 +110,6 @@ public final class Deliveries implements LeaderComponent, AutoCloseable {
             routes,
             notifications,
             routed.apply(withSlot()),
-            config.streams() == null ? 0 : config.streams().batchMillis(),
             DeliveryLimits.DELIVERIES_WAITING,
             metrics.deliveries(),
             matcher,
@@ -214,6 +213,7 @@ public final class Deliveries implements LeaderComponent, AutoCloseable {
     meeting.arriveAndAwaitAdvance();
     captured.clear();
     ports.permits().calls().forget();
+    ports.permits().streamRecords().forget();
     ports.permits().providers().forget();
   }
 

@@ -28,7 +28,6 @@ import java.util.function.ObjLongConsumer;
  * What every {@link DeliveryTask} of a node needs of it; made once, so that the permits are the
  * node's.
  *
- * @param streamMillis how long a record of a stream may wait for its batch
  * @param mostWaiting deliveries of one subscription; beyond, the oldest are given up
  * @param work the pool for rendering; small, for the work is short
  * @param chance from 0 to 1, for what must not happen all at once
@@ -38,7 +37,6 @@ record DeliveryPorts(
     QueueRoutes routes,
     Notifications notifications,
     Sender sender,
-    long streamMillis,
     long mostWaiting,
     DeliveryMetrics metrics,
     TopicMatcher matcher,
@@ -83,7 +81,7 @@ record DeliveryPorts(
       MemoryShare memory = new MemoryShare(HeapBudget.ofThisNode().notificationBytes());
       return new Permits(
           new CallSlots(DeliveryLimits.DELIVERIES_UNDER_WAY, clock::monotonicNanos, later),
-          new CallSlots(DeliveryLimits.STREAM_RECORDS_UNDER_WAY),
+          new CallSlots(DeliveryLimits.STREAM_RECORDS_UNDER_WAY, clock::monotonicNanos, later),
           new CallSlots(BroadcastLimits.STEPS),
           config,
           new Providers(config.providers(), devices, metrics, clock, later),
@@ -100,9 +98,8 @@ record DeliveryPorts(
   long hiddenMillis(Protocol protocol) {
     long own =
         switch (protocol) {
-          case FIREHOSE -> streamMillis;
           case HTTP, HTTPS -> DeliveryLimits.EGRESS_MILLIS; // Asked for a password, it answers.
-          case LAMBDA, EMAIL, EMAIL_JSON, SMS, APPLICATION, SQS -> 0;
+          case LAMBDA, EMAIL, EMAIL_JSON, SMS, APPLICATION, FIREHOSE, SQS -> 0;
         };
     return own + 2 * DeliveryLimits.EGRESS_MILLIS;
   }

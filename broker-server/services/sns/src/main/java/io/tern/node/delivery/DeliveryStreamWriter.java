@@ -14,7 +14,7 @@ public interface DeliveryStreamWriter {
    */
   CompletableFuture<Optional<Outcome>> write(String arn, String account, String record);
 
-  /** A sender that leaves all else to the other, also the streams of the node's options. */
+  /** A sender that leaves all else to the other, also the streams that do not exist. */
   default Sender before(Sender other) {
     return delivery ->
         delivery instanceof RenderedDelivery.StreamRecord line

@@ -83,7 +83,7 @@ record DeliveryTarget(
               ceilings.mailConnections(),
               isBulk);
       case FIREHOSE ->
-          Destination.fixed(subscription.subscription(), DeliveryLimits.STREAM_BATCH_RECORDS);
+          Destination.fixed(subscription.subscription(), DeliveryLimits.SUBSCRIPTION_RECORDS);
     };
   }
 

@@ -107,11 +107,7 @@ final class LaneMemory {
           if (!messages.isEmpty()) {
             isNew = false;
           }
-          long bytes = messages.stream().mapToLong(LaneMemory::sentBytes).sum();
-          // Records may wait for a batch that is larger than their share. Batches have their own
-          // limit.
-          memory.reduceTo(
-              to.protocol() == Protocol.FIREHOSE && ports.streamMillis() > 0 ? 0 : bytes);
+          memory.reduceTo(messages.stream().mapToLong(LaneMemory::sentBytes).sum());
           return attempts.apply(messages);
         })
         .whenComplete((_, _) -> memory.close());

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the destinations that the operator has configured: platform applications, functions, and
- * the SMS and mail providers. It decides whose failure a call's is, with a {@link ProviderRecord}
+ * Watches the destinations that the operator has configured: platform applications, functions,
+ * delivery streams, and the SMS and mail providers. It decides whose failure a call's is, with a {@link ProviderRecord}
  * and a {@link RecipientPace} for each, disables dead devices, and reports providers in trouble.
  */
 final class Providers {
@@ -92,7 +92,8 @@ final class Providers {
           case RenderedDelivery.FunctionCall call -> call.function();
           case RenderedDelivery.TextMessage _ -> "sms";
           case RenderedDelivery.Mail _ -> "email";
-          case RenderedDelivery.WebPost _, RenderedDelivery.StreamRecord _ -> null;
+          case RenderedDelivery.StreamRecord line -> line.stream();
+          case RenderedDelivery.WebPost _ -> null;
         };
     return name == null ? null : providers.computeIfAbsent(name, Provider::new);
   }

@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * Made once by the node, used by the delivery leader task and for confirmations.
  */
 public final class Senders implements Sender, AutoCloseable {
-  private static final int THREADS = 8;
   private static final int UNAUTHORIZED = 401;
   private static final Set<String> OF_TEXT_MESSAGES =
       Set.of("to", "text", "senderId", "originationNumber", "type", "messageId");
@@ -48,7 +47,6 @@ public final class Senders implements Sender, AutoCloseable {
       values(new RenderedDelivery.PushMessage("", "", "", "", "", 0, "", PushOptions.NONE))
           .keySet();
 
-  private final ThreadPoolExecutor work;
   private final CallSlots mailTurns = new CallSlots(DeliveryLimits.EGRESS_EXCHANGES);
   private final Egress egress;
 
@@ -59,7 +57,6 @@ public final class Senders implements Sender, AutoCloseable {
   private final @Nullable MailSender mail;
   private final @Nullable GatewaySender textMessages;
   private final @Nullable GatewaySender push;
-  private final @Nullable StreamSender streams;
 
   /**
    * Builds them.
@@ -89,7 +86,6 @@ public final class Senders implements Sender, AutoCloseable {
     Path file = config.authorities();
     TrustManagerFactory trusted = file == null ? null : TrustedCertificates.with(file);
     ThreadFactory threads = Thread.ofPlatform().daemon().name("delivery-", 0).factory();
-    this.work = pool(THREADS, threads);
     IntFunction<Egress> open =
         connectionsPerHost ->
             new Egress(
@@ -122,23 +118,6 @@ public final class Senders implements Sender, AutoCloseable {
             : new GatewaySender(sharedHosts, config.textMessages(), OF_TEXT_MESSAGES);
     this.push =
         config.push() == null ? null : new GatewaySender(sharedHosts, config.push(), OF_PUSH);
-    this.streams =
-        config.streams() == null
-            ? null
-            : new StreamSender(egress, config.streams(), clock, UUID::randomUUID, timer, work);
-  }
-
-  private static ThreadPoolExecutor pool(int size, ThreadFactory threads) {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            size,
-            size,
-            1,
-            TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(DeliveryLimits.EGRESS_EXCHANGES),
-            threads);
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
   }
 
   /** For a caller that holds a slot of the destination. */
@@ -171,11 +150,8 @@ public final class Senders implements Sender, AutoCloseable {
                   "gateway or provider for push notifications", "--push-url or --push-providers")
               : push.send(values(message));
       case RenderedDelivery.StreamRecord line ->
-          streams == null
-              ? CompletableFuture.completedFuture(
-                  new Outcome.Refused(
-                      0, "the delivery stream " + line.stream() + " does not exist"))
-              : streams.send(line);
+          CompletableFuture.completedFuture(
+              new Outcome.Blocked(0, "the delivery stream " + line.stream() + " does not exist"));
     };
   }
 
@@ -186,15 +162,11 @@ public final class Senders implements Sender, AutoCloseable {
 
   @Override
   public void close() {
-    if (streams != null) {
-      streams.close();
-    }
     if (mail != null) {
       mail.close();
     }
     egress.close();
     sharedHosts.close();
-    work.shutdownNow();
   }
 
   /** Confirmation requests have no window, so they keep to what every mail server allows. */

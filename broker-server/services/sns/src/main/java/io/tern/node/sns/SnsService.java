@@ -122,7 +122,7 @@ public final class SnsService implements Service {
     boolean isTest = node.config().testMode();
     this.deliveries =
         new Deliveries(
-            isTest ? node.config().delivery().unbuffered() : node.config().delivery(),
+            node.config().delivery(),
             deliveryStreams,
             isTest,
             node.vertx(),

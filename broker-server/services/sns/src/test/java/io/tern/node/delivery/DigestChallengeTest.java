@@ -141,7 +141,7 @@ class DigestChallengeTest {
 
   private Senders senders() throws IOException {
     return new Senders(
-        new DeliveryConfig(List.of(Cidr.parse("127.0.0.1")), null, null, null, null, null, null),
+        new DeliveryConfig(List.of(Cidr.parse("127.0.0.1")), null, null, null, null, null),
         vertx,
         WallClock.system(),
         timer,

@@ -343,7 +343,7 @@ class EgressTest {
       throws IOException {
     Senders senders =
         new Senders(
-            new DeliveryConfig(allowed, authorities, null, null, null, null, null),
+            new DeliveryConfig(allowed, authorities, null, null, null, null),
             vertx,
             WallClock.system(),
             timer,

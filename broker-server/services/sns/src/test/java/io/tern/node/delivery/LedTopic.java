@@ -193,7 +193,6 @@ final class LedTopic implements LedQueues, AutoCloseable {
                 new MirrorRoutes(known, () -> CompletableFuture.runAsync(onCatchingUp, work)),
                 notifications,
                 sender,
-                0,
                 mostWaiting,
                 metrics,
                 matcher(known),

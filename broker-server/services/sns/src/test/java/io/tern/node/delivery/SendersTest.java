@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Functions, gateways and streams, against a real receiver. */
+/** Functions and gateways, against a real receiver. */
 class SendersTest {
   private static final String STREAM = "arn:aws:firehose:us-east-1:000000000000:deliverystream/st";
   private static final String FUNCTION = "arn:aws:lambda:eu-west-1:123456789012:function:fun";
@@ -70,7 +70,7 @@ class SendersTest {
 
   @Test
   void whatIsNotConfiguredIsRefusedWithAReason() throws IOException {
-    Senders senders = senders(null, null, null, null);
+    Senders senders = senders(null, null, null);
     List<RenderedDelivery> all =
         List.of(
             new RenderedDelivery.FunctionCall(FUNCTION, "{}", ""),
@@ -85,8 +85,7 @@ class SendersTest {
         .allSatisfy(each ->
             assertThat(senders.send(each).join())
                 .isInstanceOf(
-                    each instanceof RenderedDelivery.StreamRecord
-                            || each instanceof RenderedDelivery.WebPost
+                    each instanceof RenderedDelivery.WebPost
                         ? Outcome.Refused.class
                         : Outcome.Blocked.class)
                 .asString()
@@ -97,7 +96,7 @@ class SendersTest {
   @Test
   void aFunctionIsInvoked() throws IOException {
     status = 202;
-    Senders senders = senders(new Functions(receiver.url("/"), null), null, null, null);
+    Senders senders = senders(new Functions(receiver.url("/"), null), null, null);
 
     Outcome outcome =
         senders
@@ -124,7 +123,6 @@ class SendersTest {
             new Functions(
                 receiver.url("/async-function/{function}?a={account}"),
                 new Credentials("AKID", "s", "us-east-1", "temporary")),
-            null,
             null,
             null);
 
@@ -160,7 +158,7 @@ class SendersTest {
   void aFunctionThatFails(int answered, String error, String kind) throws IOException {
     status = answered;
     errorType = error;
-    Senders senders = senders(new Functions(receiver.url(""), null), null, null, null);
+    Senders senders = senders(new Functions(receiver.url(""), null), null, null);
 
     assertThat(
             senders
@@ -179,7 +177,7 @@ class SendersTest {
             "post",
             List.of("Content-Type: application/x-www-form-urlencoded", "X-Id: {messageId}"),
             "To={to}&From={senderId}&Body={text}");
-    Senders senders = senders(null, gateway, null, null);
+    Senders senders = senders(null, gateway, null);
 
     Outcome outcome =
         senders
@@ -205,7 +203,7 @@ class SendersTest {
             "PUT",
             List.of(),
             "{\"t\":\"{token}\",\"s\":{ttlSeconds},\"p\":\"{payload}\"}");
-    Senders senders = senders(null, null, gateway, null);
+    Senders senders = senders(null, null, gateway);
 
     assertThat(
             senders
@@ -220,81 +218,22 @@ class SendersTest {
   }
 
   @Test
-  void recordsOfAStreamAreWrittenTogether() throws Exception {
-    Streams bucket =
-        new Streams(
-            receiver.url("/bucket/"),
-            true,
-            "p/{stream}=/",
-            20,
-            NEVER_MILLIS,
-            new Credentials("AKID", "s", "eu-west-1"));
-    Senders senders = senders(null, null, null, bucket);
-
-    List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
-    for (int i = 0; i < 4; i++) {
-      outcomes.add(
-          senders.send(new RenderedDelivery.StreamRecord(STREAM, "", "{\"n\":" + i + "}\n")));
-    }
-
-    assertThat(outcomes.subList(0, 3))
-        .allSatisfy(each -> assertThat(each.join()).isInstanceOf(Outcome.Delivered.class));
-    Receiver.Seen seen = receiver.seen().getFirst();
-    assertThat(seen.method()).isEqualTo("PUT");
-    assertThat(seen.uri())
-        .matches(
-            "/bucket/p/st%3D/\\d{4}/\\d\\d/\\d\\d/\\d\\d/"
-                + "st-1-\\d{4}-\\d\\d-\\d\\d-\\d\\d-\\d\\d-\\d\\d-[0-9a-f-]{36}");
-    assertThat(seen.body()).isEqualTo("{\"n\":0}\n{\"n\":1}\n{\"n\":2}\n");
-    assertThat(seen.headers().get("authorization")).contains("/eu-west-1/s3/aws4_request");
-    assertThat(seen.headers()).containsEntry("content-md5", md5(seen.body()));
-    assertThat(outcomes.get(3)).isNotDone();
-
-    senders.close();
-
-    assertThat(outcomes.get(3).join()).isInstanceOf(Outcome.Retry.class);
-  }
-
-  @Test
-  void aBatchGoesWhenItsTimeHasCome() throws IOException {
-    status = 503;
-    Senders senders =
-        senders(
-            null,
-            null,
-            null,
-            new Streams(receiver.url("/in/{stream}"), false, "", 1 << 20, 1, null));
-
-    assertThat(senders.send(new RenderedDelivery.StreamRecord(STREAM, "", "x\n")).join())
-        .isInstanceOf(Outcome.Retry.class);
-    assertThat(receiver.seen().getFirst().uri()).isEqualTo("/in/st");
-    assertThat(receiver.seen().getFirst().method()).isEqualTo("POST");
-  }
-
-  @Test
   void anUnknownPlaceholderStopsTheStart() {
     assertThatThrownBy(
-            () -> senders(null, null, new Gateway("http://x/{who}", "POST", List.of(), ""), null))
+            () -> senders(null, null, new Gateway("http://x/{who}", "POST", List.of(), "")))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> senders(new Functions("x", null), null, null, null))
+    assertThatThrownBy(() -> senders(new Functions("x", null), null, null))
         .isInstanceOf(IllegalArgumentException.class);
-  }
-
-  private static String md5(String text) throws GeneralSecurityException {
-    return Base64.getEncoder()
-        .encodeToString(
-            MessageDigest.getInstance("MD5").digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private Senders senders(
       @Nullable Functions functions,
       @Nullable Gateway texts,
-      @Nullable Gateway push,
-      @Nullable Streams streams)
+      @Nullable Gateway push)
       throws IOException {
     Senders senders =
         new Senders(
-            new DeliveryConfig(List.of(), null, null, functions, texts, push, streams),
+            new DeliveryConfig(List.of(), null, null, functions, texts, push),
             vertx,
             WallClock.system(),
             timer,

@@ -45,11 +45,6 @@ class WrittenFormsTest {
         (RenderedDelivery.StreamRecord) written(m -> m.setMessage(text));
 
     assertThat(written.record()).isEqualTo(text + "\n");
-    StreamBatch batch = new StreamBatch("s");
-    var _ = batch.add(written.record());
-    var _ = batch.add(written.record());
-    assertThat(new String(batch.body(), StandardCharsets.UTF_8))
-        .isEqualTo(text + "\n" + text + "\n");
   }
 
   @Test
