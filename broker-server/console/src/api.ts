@@ -6,7 +6,7 @@ import { fillZeros } from "./zeros";
 export type * from "../target/protos";
 
 export interface Session {
-  mode: "figures" | "look" | "change";
+  mode: "metrics" | "read-only" | "read-write";
   closed: boolean;
   signedIn: boolean;
   name: string;

@@ -3,7 +3,7 @@ import type { Session } from "./api";
 import { usePoll } from "./poll";
 
 export const NO_SESSION: Readonly<Session> = {
-  mode: "figures",
+  mode: "metrics",
   closed: false,
   signedIn: false,
   name: "",
@@ -40,7 +40,7 @@ export type May<A extends string> = ((...actions: A[]) => boolean) & { known: bo
 
 /** Whether all of some actions are allowed on an ARN, or with "" on the account. Until that is known, none is. */
 export function useMay<const A extends string>(resource: string, actions: readonly A[]): May<A> {
-  const everything = !session.closed && session.mode === "change";
+  const everything = !session.closed && session.mode === "read-write";
   const request = { resource, actions: actions as readonly string[] };
   const { data } = usePoll("May", everything ? undefined : request, { everyMillis: 0 });
   const may = (...asked: A[]) => everything || asked.every((action) => data?.allowed?.includes(action));

@@ -320,13 +320,13 @@ test("an open cluster beyond loopback shows figures, and no secrets", { control:
   await page.getByText("(hidden)").first().waitFor();
 });
 
-test("the mode look shows messages and takes no act, and off shows nothing", { control: true, slow: true }, async ({
+test("read-only shows messages and takes no act, and off shows nothing", { control: true, slow: true }, async ({
   page,
   open,
   prepareCluster,
 }) => {
   const all = (await prepareCluster(nodes.length)).nodes;
-  for (const each of all) await each.launch("--console=look");
+  for (const each of all) await each.launch("--console=read-only");
   const [node] = all;
   await node.ready();
   const things = await shop(node);

@@ -260,13 +260,13 @@ test("without a leader the links stay and the figures are unknown", { slow: true
   await see(page, "amount > 100");
 });
 
-test("the mode figures shows that an endpoint fails, but not its words", { slow: true, control: true }, async ({
+test("the mode metrics shows that an endpoint fails, but not its words", { slow: true, control: true }, async ({
   t,
   page,
   open,
   startCluster,
 }) => {
-  const [node] = (await startCluster(1, "--console=figures")).nodes;
+  const [node] = (await startCluster(1, "--console=metrics")).nodes;
   const hook = Object.assign(await newHook(t), { status: 503, text: "private" });
   const { TopicArn } = await node.sns.createTopic({ Name: "hooks" });
   await node.sns.subscribe({ TopicArn, Protocol: "http", Endpoint: `${hook.url}/private` });

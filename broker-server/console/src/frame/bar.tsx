@@ -36,9 +36,9 @@ export function Bar({ overview, onOpen }: { overview: Poll<GetOverviewResult>; o
     <header class="bar">
       <strong class="cut">{clusterName()}</strong>
       <Health overview={overview} />
-      {session.mode !== "change" && (
+      {session.mode !== "read-write" && (
         <span class="hide-narrow">
-          <Badge>{session.mode === "look" ? "Read-only" : "Metrics only"}</Badge>
+          <Badge>{session.mode === "read-only" ? "Read-only" : "Metrics only"}</Badge>
         </span>
       )}
       <button type="button" class="button bar-search" aria-label="Search" onClick={() => onOpen("palette")}>

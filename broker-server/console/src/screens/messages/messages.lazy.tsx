@@ -29,7 +29,7 @@ export function Messages({ name, figures }: { name: string; figures?: QueueFigur
     return (
       <Card flush>
         <Empty icon="lock" title="You cannot view messages">
-          {session.mode === "figures" ? (
+          {session.mode === "metrics" ? (
             <>
               This console shows metrics only. Start the node with <code>--console=read-only</code> to view messages.
             </>

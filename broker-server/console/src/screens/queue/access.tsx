@@ -60,7 +60,7 @@ export function Access({ name }: { name: string }) {
   const tags = useLoad(may("sqs:ListQueueTags") ? name : undefined, async (signal) =>
     Object.entries((await call("ListQueueTags", { QueueUrl }, signal)).Tags),
   );
-  if (session.mode === "figures")
+  if (session.mode === "metrics")
     return <p class="muted">The policy and tags are hidden because this console shows metrics only.</p>;
   return (
     <div class="columns">

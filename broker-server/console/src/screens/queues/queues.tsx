@@ -104,7 +104,7 @@ export function Queues() {
               rows={queues}
               rowKey={(queue) => queue.name}
               columns={columns(request, setAsked)}
-              selection={session.mode === "change" ? selection : undefined}
+              selection={session.mode === "read-write" ? selection : undefined}
               empty={<None narrowed={narrowed} />}
             />
           </Card>
@@ -156,7 +156,7 @@ function columns(
         </span>
       ),
     },
-    session.mode === "change" && {
+    session.mode === "read-write" && {
       label: "Actions",
       kind: "actions",
       cell: (queue) => (

@@ -16,7 +16,7 @@ const COUNTS = [
 
 function published({ publishedMillis, messageId }: Row) {
   const time = <Time millis={publishedMillis} />;
-  return session.mode === "figures" ? time : <a href={href(["trace", messageId])}>{time}</a>;
+  return session.mode === "metrics" ? time : <a href={href(["trace", messageId])}>{time}</a>;
 }
 
 export function Broadcasts({ lists }: { lists: SubscriptionFigures[] }) {

@@ -138,7 +138,7 @@ export function Topic({ name, tab }: { name: string; tab?: string }) {
                 title="Subscriptions"
                 about={count(total)}
                 actions={
-                  session.mode !== "figures" &&
+                  session.mode !== "metrics" &&
                   total > SEARCHED_FROM && (
                     <SearchField
                       label="Find by whole address"

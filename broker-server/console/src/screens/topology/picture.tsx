@@ -55,7 +55,7 @@ function Filter({ way, scene }: { way: Way; scene: Scene }) {
         <Text>{link.label || way.target?.noun || way.topic?.noun || ""}</Text>
       </span>
     );
-  if (link.denied || session.mode === "figures" || !link.subscriptionArn)
+  if (link.denied || session.mode === "metrics" || !link.subscriptionArn)
     return (
       <span class="topo-label">
         <Text>{wordsOf(link)}</Text>

@@ -22,7 +22,7 @@ seq 5 | tern queue send flaky
 eventually sh -c 'tern queue receive flaky --max 5 && tern queue search failed | grep "found 5"'
 run tern-queue-move-messages
 says 'moved 2 of 2'
-run tern-queue-delete-messages tern-queue-take-out
+run tern-queue-delete-messages
 says 'deleted 1 of 1'
 run tern-queue-purge tern-queue-redrive tern-queue-update
 run tern-topic-create tern-topic-list tern-topic-describe tern-subscription-create tern-topic-publish

@@ -46,7 +46,6 @@ import io.tern.command.queue.RedriveQueue;
 import io.tern.command.queue.SearchMessages;
 import io.tern.command.queue.SendMessages;
 import io.tern.command.queue.SpreadQueue;
-import io.tern.command.queue.TakeOutMessages;
 import io.tern.command.queue.TransferMessages;
 import io.tern.command.queue.UpdateQueue;
 import io.tern.command.stream.CreateStream;
@@ -198,7 +197,6 @@ public final class TernCommands {
             Branch.Leaf.of("search", () -> new SearchMessages(console)),
             Branch.Leaf.of("move-messages", () -> new MoveMessages(console)),
             Branch.Leaf.of("delete-messages", () -> new DeleteMessages(console)),
-            Branch.Leaf.of("take-out", () -> new TakeOutMessages(console)),
             Branch.Leaf.of("purge", () -> new PurgeQueue(console)),
             Branch.Leaf.of("spread", () -> new SpreadQueue(console)),
             Branch.Leaf.of("redrive", () -> new RedriveQueue(console)),

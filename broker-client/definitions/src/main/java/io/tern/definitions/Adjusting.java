@@ -148,10 +148,6 @@ final class Adjusting {
             ? Attributes.REDRIVE_POLICY
             : others.keySet().iterator().next();
     call.accept(Map.entry(first, Objects.requireNonNull(others.remove(first))), others);
-    if (!others.isEmpty()) {
-      // An older node has set only the first.
-      different(others, read.get()).entrySet().forEach(each -> call.accept(each, Map.of()));
-    }
     return true;
   }
 

@@ -93,7 +93,7 @@ final class EventEntries {
     CreateScheduleRequest.Builder request =
         CreateScheduleRequest.newBuilder().setGroupName(name.parent()).setName(name.name());
     ApiMembers.setAll(request, schedule, SCHEDULE_MEMBERS);
-    return new ScheduleSetup(request.build(), ApiMembers.unlisted(schedule), /* isOfFile= */ true);
+    return new ScheduleSetup(request.build(), ApiMembers.unlisted(schedule));
   }
 
   /** Writes the entries of an export. */

@@ -36,25 +36,10 @@ final class PlanDraft {
       texts.put("FifoQueue", "true");
     }
     texts.putAll(texts(attributes));
-    Plan.Queue queue = new Plan.Queue(name, texts, deadLetters, validTags(at, name, tags));
+    Plan.Queue queue = new Plan.Queue(name, texts, deadLetters, tags);
     queues.add(queue);
     places.put(queue.title(), at.place());
     attributes.forEach((key, value) -> places.put(key + " of " + queue.title(), value.place()));
-  }
-
-  /** Earlier releases stored any text in the tags that now set a limit. */
-  private Map<String, String> validTags(Element at, String queue, Map<String, String> tags) {
-    Map<String, String> valid = new LinkedHashMap<>(tags);
-    tags.forEach((key, value) -> {
-      if (LimitTags.isInvalid(key, value)) {
-        valid.remove(key);
-        skipped(
-            at,
-            "the tag " + key + " of queue \"" + queue + "\"",
-            "it is not a positive whole number");
-      }
-    });
-    return valid;
   }
 
   /** The dead-letter queue of the queue of that name. */

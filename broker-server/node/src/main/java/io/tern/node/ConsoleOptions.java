@@ -16,8 +16,7 @@ final class ConsoleOptions {
       description =
           "What the web console on the admin port allows: off, metrics (no message"
               + " contents), read-only or read-write (default: read-write in a closed cluster,"
-              + " and on a node that only its own machine reaches; else metrics). The aliases of the last"
-              + " three are figures, look and change.")
+              + " and on a node that only its own machine reaches; else metrics).")
   private String mode = "";
 
   @CommandLine.Option(
@@ -47,8 +46,8 @@ final class ConsoleOptions {
    */
   ConsoleConfig config(boolean isPrivate) {
     return new ConsoleConfig(
-        modeOr(isPrivate ? ConsoleMode.CHANGE : ConsoleMode.FIGURES),
-        modeOr(ConsoleMode.CHANGE),
+        modeOr(isPrivate ? ConsoleMode.READ_WRITE : ConsoleMode.METRICS),
+        modeOr(ConsoleMode.READ_WRITE),
         hosts.stream().map(ConsoleOptions::name).toList(),
         clusterName.strip());
   }
@@ -58,7 +57,7 @@ final class ConsoleOptions {
       return usual;
     }
     return Stream.of(ConsoleMode.values())
-        .filter(each -> each.isNamed(mode))
+        .filter(each -> each.optionValue().equals(mode))
         .findFirst()
         .orElseThrow(() ->
             new IllegalArgumentException(

@@ -15,14 +15,11 @@ class ConsoleOptionsTest {
   @ParameterizedTest
   @CsvSource({
     "off, OFF",
-    "metrics, FIGURES",
-    "figures, FIGURES",
-    "read-only, LOOK",
-    "look, LOOK",
-    "read-write, CHANGE",
-    "change, CHANGE",
+    "metrics, METRICS",
+    "read-only, READ_ONLY",
+    "read-write, READ_WRITE",
   })
-  void bothNamesSelectTheMode(String value, ConsoleMode mode) {
+  void eachValueSelectsItsMode(String value, ConsoleMode mode) {
     assertThat(config(value).whileOpen()).isEqualTo(mode);
     assertThat(config(value).whileClosed()).isEqualTo(mode);
   }

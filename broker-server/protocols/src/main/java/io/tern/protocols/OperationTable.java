@@ -163,7 +163,7 @@ public final class OperationTable {
 
   /** Whether AWS has an operation of this name that Tern refuses. */
   public boolean isUnsupported(String name) {
-    return service.getUnsupportedOperationsList().contains(name) && byAction(name) == null;
+    return service.getUnsupportedOperationsList().contains(name);
   }
 
   /** What stands before the dot in X-Amz-Target; empty when the service has none. */

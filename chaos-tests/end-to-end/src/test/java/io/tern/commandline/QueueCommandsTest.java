@@ -237,8 +237,7 @@ class QueueCommandsTest {
     launcher.runWith("tea\ncoffee\n", "queue", "send", "search-me").done();
     assertThat(tern.run("queue", "search", "search-me", "COFF").done().out())
         .endsWith("number 2\ncoffee\nlooked at 2 of 2, found 1\n");
-    assertThat(tern.run("queue", "take-out", "search-me", "2").exit()).isEqualTo(2);
-    assertThat(tern.run("queue", "take-out", "search-me", "2", "3", "--delete"))
+    assertThat(tern.run("queue", "delete-messages", "search-me", "2", "3"))
         .isEqualTo(
             new Outcome(1, "deleted 1 of 2\nskipped 3: it is not in the queue any more\n", ""));
     tern.run("queue", "create", "moved-here").done();

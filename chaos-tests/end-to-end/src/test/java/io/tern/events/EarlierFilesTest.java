@@ -2,6 +2,7 @@ package io.tern.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.commandline.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files that an earlier release or another server has taken are imported, with notes. */
+/** What an import refuses or leaves out of a file that another server has taken. */
 class EarlierFilesTest {
   private final TimedNode node = TimedNode.shared();
 
@@ -25,12 +26,12 @@ class EarlierFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PST", "+02:00", "GMT+1", "Z"})
-  void aTimeZoneWithoutAnIanaNameStaysButIsNotGivenAnew(String zone) throws IOException {
+  void aTimeZoneWithoutAnIanaNameIsRefused(String zone) throws IOException {
     String text =
         """
         format: tern
         queues:
-          jobs: {tags: {"tern:max-messages": many}}
+          jobs: {}
         schedules:
           nightly:
             ScheduleExpression: cron(0 2 * * ? *)
@@ -38,30 +39,26 @@ class EarlierFilesTest {
             Target: {Arn: "queue:jobs"}
         """
             .formatted(zone);
-    assertThat(imported("tern.yaml", text))
-        .contains("the time zone " + zone, "the tag tern:max-messages");
 
-    assertThat(
-            node.tern(
-                "schedule", "put", "nightly", "cron(0 3 * * ? *)", "queue:jobs", "--zone=" + zone))
-        .contains("changed");
-    for (String name : List.of("nightly", "new")) {
-      assertThat(
-              node.attempt("schedule", "put", name, "rate(1 day)", "queue:jobs", "--zone=BST")
-                  .err())
-          .contains("Invalid timezone BST.");
-    }
+    assertThat(imported("tern.yaml", text).err()).contains("Invalid timezone " + zone);
+  }
+
+  @Test
+  void aLimitThatIsNoNumberIsRefused() throws IOException {
+    String text = "{format: tern, queues: {jobs: {tags: {'tern:max-messages': many}}}}";
+
+    assertThat(imported("tern.yaml", text).err()).contains("tern:max-messages");
   }
 
   @Test
   void aDeadLetterQueueThatElasticMqsFileLacksIsLeftOut() throws IOException {
     String text = "queues { orders { deadLettersQueue { name = failed, maxReceiveCount = 5 } } }";
 
-    assertThat(imported("elasticmq.conf", text))
+    assertThat(imported("elasticmq.conf", text).done().out())
         .contains("created", "dead-letter queue \"failed\" does not exist");
   }
 
-  private String imported(String name, String text) throws IOException {
-    return node.tern("import", Files.writeString(folder.resolve(name), text).toString());
+  private Outcome imported(String name, String text) throws IOException {
+    return node.attempt("import", Files.writeString(folder.resolve(name), text).toString());
   }
 }

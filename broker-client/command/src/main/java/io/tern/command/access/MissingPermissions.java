@@ -29,11 +29,11 @@ final class MissingPermissions {
   /** What a policy of the caller's own would allow; no name that a policy takes for a pattern. */
   private static final Pattern REFUSAL =
       Pattern.compile(
-          "access=(?<outcome>would-refuse|refused)"
+          "access=(?:would-refuse|refused)"
               + " caller=arn:[\\w-]+:\\w+::(?<account>\\d+):(?<kind>user|assumed-role)/(?<path>\\S+)"
-              + " key=(?<key>\\S*) address=\\S* action=(?<action>\\S+)"
+              + " key=\\S* address=\\S* action=(?<action>\\S+)"
               + " resource=(?<resource>\\*|\\+?\\d+|arn:[\\w:/.+=,@-]+|(?<topics>arn:[\\w:-]+:\\*)) reason=IDENTITY_SILENT"
-              + "(?: authenticated=(?<authenticated>true|false))?");
+              + " authenticated=(?<authenticated>true|false)");
 
   /**
    * The actions whose resource is all topics of an account; others have that only if a caller says
@@ -91,13 +91,7 @@ final class MissingPermissions {
     List<String> path = List.of(refusal.group("path").split("/", -1));
     boolean isUser = refusal.group("kind").equals("user");
     String name = isUser ? path.getLast() : path.getFirst();
-    String mark = refusal.group("authenticated");
-    // Older nodes write no mark. They name an unauthenticated user after the key.
-    boolean isAuthenticated =
-        mark == null
-            ? refusal.group("outcome").equals("refused")
-                || (isUser && !name.equals(refusal.group("key")))
-            : mark.equals("true");
+    boolean isAuthenticated = refusal.group("authenticated").equals("true");
     return new Caller(isAuthenticated, name, isUser ? "user" : "role", refusal.group("account"));
   }
 

@@ -72,16 +72,12 @@ public final class ShowOverview implements Callable<Integer> {
         lines.add("  " + Printable.cell(condition.getAdvice()));
       }
     }
-    // A node of an earlier release reports only queues.
-    List<List<String>> rows =
-        overview.getProblemsCount() > 0
-            ? overview.getProblemsList().stream().map(ShowOverview::row).toList()
-            : overview.getCareList().stream().map(ShowOverview::row).toList();
+    List<List<String>> rows = overview.getProblemsList().stream().map(ShowOverview::row).toList();
     if (!rows.isEmpty()) {
       lines.add("");
       lines.addAll(new Table(List.of("NEEDS ATTENTION", "STATE", "WAITING", "WHY"), rows).lines());
     }
-    int more = Math.max(overview.getProblemsTotal(), overview.getCareTotal()) - rows.size();
+    int more = overview.getProblemsTotal() - rows.size();
     if (more > 0) {
       lines.add("and " + more + " more");
     }
@@ -159,14 +155,6 @@ public final class ShowOverview implements Callable<Integer> {
           List.of("redrive", move.getQueue() + ": " + move.getMoved() + " of " + move.getToMove()));
     }
     return pairs;
-  }
-
-  private static List<String> row(QueueFigures queue) {
-    return List.of(
-        queue.getName(),
-        state(queue.getSeverity()),
-        queue.getUnknown() ? "?" : Long.toString(queue.getVisible()),
-        queue.getReasonsList().stream().map(CareReason::getText).collect(Collectors.joining("; ")));
   }
 
   private static List<String> row(Place problem) {

@@ -94,18 +94,11 @@ public final class RedriveQueue implements Callable<Integer> {
   private boolean needsBatches(Session session) {
     GetSeriesRequest request =
         GetSeriesRequest.newBuilder().setQueueUrl(QueueNames.url(session, name)).build();
-    try {
       QueueFigures queue = session.console().getSeries(request).getQueue();
       return queue.getOnlyForSubscriptions()
           || (queue.getForSubscriptions() && destination == null && !noWait)
           || (!queue.getTakesDeadLetters()
               && beginsWithLetterOfTarget(session, request.getQueueUrl()));
-    } catch (StatusRuntimeException failure) {
-      if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        return false;
-      }
-      throw failure;
-    }
   }
 
   /** No route names the queue any more once its only schedule has deleted itself. */

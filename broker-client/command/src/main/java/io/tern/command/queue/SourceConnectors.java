@@ -16,11 +16,9 @@ import java.util.List;
 
 /** The connectors that read a queue or stream, for the commands that describe it. */
 public record SourceConnectors(List<ResourceSummary> all, boolean isComplete) {
-  /** None if the node is of a release that cannot list them. */
   public static SourceConnectors of(Session session, String sourceArn) {
     ListResourcesRequest.Builder request = ListResourcesRequest.newBuilder().setSource(sourceArn);
     List<ResourceSummary> all = new ArrayList<>();
-    try {
       ListResourcesResult page;
       do {
         page = session.console().listResources(request.build());
@@ -30,12 +28,6 @@ public record SourceConnectors(List<ResourceSummary> all, boolean isComplete) {
       return new SourceConnectors(
           all,
           page.getTypesList().stream().allMatch(type -> !type.getHasWork() || type.getMayList()));
-    } catch (StatusRuntimeException failure) {
-      if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-        throw failure;
-      }
-    }
-    return new SourceConnectors(all, false);
   }
 
   /**

@@ -30,11 +30,9 @@ public final class Senders {
     try {
       arn = ShortArns.of(session).expanded(resource);
       routes = session.console().listRoutes(ListRoutesRequest.newBuilder().setTo(arn).build());
-    } catch (StatusRuntimeException failure) {
-      // The deletion has succeeded anyway. An earlier release cannot list routes.
-      if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-        console.err().println(INCOMPLETE);
-      }
+    } catch (StatusRuntimeException _) {
+      // The deletion has succeeded anyway.
+      console.err().println(INCOMPLETE);
       return;
     }
     routes

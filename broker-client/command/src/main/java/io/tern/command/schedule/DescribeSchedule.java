@@ -72,9 +72,7 @@ public final class DescribeSchedule implements Callable<Integer> {
             ListSchedules.fields(schedule)
                 .withIf(target.hasInput(), "input", target.getInput())
                 .withIf(!deadLetters.isEmpty(), "deadLetterQueue", deadLetters)
-                .withIf(!problem.isEmpty(), "problem", problem)
-                // Scripts know this name from earlier releases.
-                .withIf(failures.isFailing(), "lastErrorInGroup", failures.summary()));
+                .withIf(!problem.isEmpty(), "problem", problem));
     return failures.addTo(answer, "OCCURRENCE", session);
   }
 

@@ -113,8 +113,7 @@ public final class PutSchedule implements Callable<Integer> {
                 .setActionAfterCompletion(deletes ? "DELETE" : "NONE")
                 .setTarget(target)
                 .build(),
-            Unlisted.RESET,
-            /* isOfFile= */ false);
+            Unlisted.RESET);
     Replacement replacement =
         Replacement.apply(
             session,

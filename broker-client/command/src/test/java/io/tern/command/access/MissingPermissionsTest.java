@@ -30,16 +30,6 @@ class MissingPermissionsTest {
   }
 
   @Test
-  void linesWithoutTheMarkAreJudgedByTheirKey() {
-    log(SHOP, "SHOPKEY", "sqs:ListQueues", "");
-    log(SHOP, "shop", "tern:ApplyAccess", "");
-    assertThat(missing.policies(warnings::add))
-        .containsOnlyKeys("shop")
-        .asString()
-        .doesNotContain("tern:");
-  }
-
-  @Test
   void anActionOfOperatorsComesWithAWarning() {
     log(SHOP, "SHOPKEY", "tern:DrainNode", " authenticated=true");
     assertThat(missing.policies(warnings::add).get("shop")).asString().contains("tern:DrainNode");

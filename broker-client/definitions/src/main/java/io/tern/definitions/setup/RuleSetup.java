@@ -33,8 +33,6 @@ public record RuleSetup(
     Unlisted unlisted,
     Set<String> skippedIds)
     implements Setup {
-  private static final int MOST_TARGETS = 5;
-
   /** These are one setting, so that a file can replace one with the other. */
   private static final List<String> TRIGGER = List.of("EventPattern", "ScheduleExpression");
 
@@ -136,7 +134,7 @@ public record RuleSetup(
     Changes changes = new Changes();
     if (found.isEmpty()) {
       if (!dryRun) {
-        wanted.replace(session, old, () -> delete(session));
+        wanted.replace(session, old);
         Changes.complete(
             () -> {
               BusSetup.addTags(changes, session, arn(arns), tags);
@@ -149,7 +147,7 @@ public record RuleSetup(
     BusSetup.addTags(changes, session, arn(arns), tags);
     if (!old.rule.equals(settings) || !Set.copyOf(old.targets).equals(Set.copyOf(wanted.targets))) {
       changes.addFinal(
-          "settings", () -> wanted.replace(session, old, () -> session.events().putRule(old.rule)));
+          "settings", () -> wanted.replace(session, old));
     }
     return changes.apply(dryRun);
   }
@@ -180,27 +178,13 @@ public record RuleSetup(
     return targets.stream().anyMatch(each -> each.getArn().equals(other.getArn()));
   }
 
-  /** Stores the rule and its targets in one step. Only an older node can need the undo. */
-  private void replace(Session session, RuleSetup old, Runnable undo) {
-    List<Target> removed =
-        old.targets.stream()
-            .filter(each -> !ids(targets).contains(each.getId()))
-            .sorted(Comparator.comparing(each -> hasArn(targets, each)))
-            .toList();
-    PutRuleRequest request =
-        rule.toBuilder().addAllPutTargets(targets).addAllRemoveTargetIds(ids(removed)).build();
-    if (session.events().putRule(request).getChangedTargets()) {
-      return;
-    }
-    // Adding before removing may repeat an event, but loses none, as long as there is room.
-    int excess =
-        Math.clamp((long) targets.size() + removed.size() - MOST_TARGETS, 0, removed.size());
-    List<Target> first = removed.subList(0, excess);
-    Changes steps = new Changes();
-    steps.add("targets", () -> removeTargets(session, first), () -> putTargets(session, first));
-    steps.addFinal("targets", () -> putTargets(session, targets));
-    steps.addFinal("targets", () -> removeTargets(session, removed));
-    Changes.complete(steps::run, undo);
+  /** Stores the rule and its targets in one step. */
+  private void replace(Session session, RuleSetup old) {
+    List<String> removed = new ArrayList<>(ids(old.targets));
+    removed.removeAll(ids(targets));
+    session
+        .events()
+        .putRule(rule.toBuilder().addAllPutTargets(targets).addAllRemoveTargetIds(removed).build());
   }
 
   /** Deletes the rule with the targets that it has in the cluster. */
@@ -222,19 +206,6 @@ public record RuleSetup(
 
   private static List<String> ids(List<Target> targets) {
     return targets.stream().map(Target::getId).toList();
-  }
-
-  private void putTargets(Session session, List<Target> added) {
-    if (!added.isEmpty()) {
-      session
-          .events()
-          .putTargets(
-              PutTargetsRequest.newBuilder()
-                  .setEventBusName(rule.getEventBusName())
-                  .setRule(rule.getName())
-                  .addAllTargets(added)
-                  .build());
-    }
   }
 
   private void removeTargets(Session session, List<Target> removed) {

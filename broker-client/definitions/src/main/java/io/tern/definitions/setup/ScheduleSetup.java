@@ -23,10 +23,8 @@ import java.util.function.Predicate;
 
 /**
  * A schedule, which may have {@link ShortArns} and needs neither a role nor a window.
- *
- * @param isOfFile whether it may have any time zone that an earlier release took
  */
-public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted, boolean isOfFile)
+public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted)
     implements Setup {
   /**
    * The API requires a role. One that does not exist leaves a schedule with its author's
@@ -122,8 +120,7 @@ public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted, b
     }
     return new ScheduleSetup(
         chosen.members(schedule.toBuilder(), member -> !member.matches("Name|GroupName")).build(),
-        unlisted.only(chosen),
-        isOfFile);
+        unlisted.only(chosen));
   }
 
   @Override
@@ -156,13 +153,12 @@ public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted, b
       session
           .scheduler()
           .createSchedule(
-              wanted.toBuilder().setAllowsAnyZone(isOfFile).setAllowsPastStart(true).build());
+              wanted.toBuilder().setAllowsPastStart(true).build());
     } else if (found == Found.DIFFERENT && !dryRun) {
       session
           .scheduler()
           .updateSchedule(
               SameFields.copy(wanted, UpdateScheduleRequest.newBuilder())
-                  .setAllowsAnyZone(isOfFile)
                   .build());
     }
     return found;

@@ -1,37 +1,25 @@
 package io.tern.node.config;
 
-import java.util.Locale;
-
 /** How much the console may do; each mode has all of those before it. */
 public enum ConsoleMode {
   /** There is no console. */
   OFF("off"),
   /** Names, counts and settings. */
-  FIGURES("metrics"),
+  METRICS("metrics"),
   /** Messages, tags, policies and endpoints too. */
-  LOOK("read-only"),
+  READ_ONLY("read-only"),
   /** Acts too. */
-  CHANGE("read-write");
+  READ_WRITE("read-write");
 
-  private final String alias;
+  private final String optionValue;
 
-  ConsoleMode(String alias) {
-    this.alias = alias;
+  ConsoleMode(String optionValue) {
+    this.optionValue = optionValue;
   }
 
-  /** Whether this value of {@code --console} selects it. */
-  public boolean isNamed(String value) {
-    return text().equals(value) || alias.equals(value);
-  }
-
-  /** The value of {@code --console} that the manual and messages use. */
+  /** The value of {@code --console} that selects it. */
   public String optionValue() {
-    return alias;
-  }
-
-  /** The name in the console's API, which is also an older value of {@code --console}. */
-  public String text() {
-    return name().toLowerCase(Locale.ROOT);
+    return optionValue;
   }
 
   /** Whether it has all of that one. */

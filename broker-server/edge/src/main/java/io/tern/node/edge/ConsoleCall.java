@@ -62,7 +62,7 @@ final class ConsoleCall implements Exchange.Handler {
 
   @Override
   public int mostBytes() {
-    return leastMode == ConsoleMode.FIGURES
+    return leastMode == ConsoleMode.METRICS
         ? ConnectionLimits.CONSOLE_QUESTION_BYTES
         : Limits.REQUEST_BYTES;
   }
@@ -125,7 +125,7 @@ final class ConsoleCall implements Exchange.Handler {
               if (error != null) {
                 throw error;
               }
-              return visit.mode() == ConsoleMode.FIGURES ? MetricsModeFilter.of(result) : result;
+              return visit.mode() == ConsoleMode.METRICS ? MetricsModeFilter.of(result) : result;
             },
             caller.home());
   }

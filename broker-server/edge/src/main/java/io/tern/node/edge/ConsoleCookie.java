@@ -123,7 +123,7 @@ final class ConsoleCookie {
     TernConfig config = node.config();
     GetSessionResult.Builder session =
         GetSessionResult.newBuilder()
-            .setMode(mode().text())
+            .setMode(mode().optionValue())
             .setClosed(isClosed)
             .setClusterName(config.listen().console().clusterName())
             .setReady(services != null)

@@ -42,17 +42,6 @@ final class ConsoleFiles {
           "png",
           "image/png");
 
-  /** Earlier releases served these pages at the top of the manual, and their messages name them. */
-  private static final Map<String, String> MOVED =
-      Map.of(
-          "manual/docs/definitions.md", "start/definitions.md",
-          "manual/docs/encryption.md", "security/encryption.md",
-          "manual/docs/kubernetes.md", "operation/kubernetes.md",
-          "manual/docs/moving.md", "start/moving.md",
-          "manual/docs/scheduled-backups.md", "operation/backup.md#scheduled-backups",
-          "manual/docs/security.md", "security/security.md",
-          "manual/docs/tiered-storage.md", "streams/tiered-storage.md");
-
   private record Content(Buffer plain, Buffer compressed, String tag) {}
 
   private final Vertx vertx;
@@ -70,12 +59,6 @@ final class ConsoleFiles {
     String type = parts.matches() ? TYPES.get(parts.group(1)) : null;
     if (type == null) {
       return notFound(request);
-    }
-    if (MOVED.containsKey(name)) {
-      return request
-          .response()
-          .putHeader("Content-Type", type)
-          .end("This page has moved to [%1$s](%1$s).\n".formatted(MOVED.get(name)));
     }
     Content known = read.get(name);
     return known != null

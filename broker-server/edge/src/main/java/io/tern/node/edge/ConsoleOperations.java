@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 final class ConsoleOperations {
   private static final Map<ConsoleMode, String> NAMES =
       Map.of(
-          ConsoleMode.FIGURES,
+          ConsoleMode.METRICS,
               """
                   GetSession SignIn SignOut May GetOverview GetClusterMap DescribeCluster ListQueueFigures
                   GetSeries ListTopicFigures ListSubscriptionFigures GetTopology ListQueues GetQueueUrl
@@ -38,7 +38,7 @@ final class ConsoleOperations {
                   ListDeliveryStreamStats ListMappingStats ListWebhooks ListResources
               ListRoutes ListOccurrences DescribeRule DescribeAlarms GetMetricData
               """,
-          ConsoleMode.LOOK,
+          ConsoleMode.READ_ONLY,
               """
                           BrowseMessages TestPublish ListQueueTags GetTopicAttributes GetSubscriptionAttributes
                           ListSubscriptions ListSubscriptionsByTopic ListTagsForResource
@@ -48,7 +48,7 @@ final class ConsoleOperations {
                   ListPlatformApplications FindEndpoint
               GetSchedule DescribeEventBus ListTargetsByRule DescribeAlarmHistory
               """,
-          ConsoleMode.CHANGE,
+          ConsoleMode.READ_WRITE,
               """
                           CreateQueue SetQueueAttributes TagQueue UntagQueue PurgeQueue DeleteQueue SendMessage
                           SendMessageBatch TakeOut StartMessageMoveTask CancelMessageMoveTask CreateTopic

@@ -31,7 +31,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes out of an answer what the console's mode "figures" does not show. The path of a web hook is
+ * Takes out of an answer what the console's mode "metrics" does not show. The path of a web hook is
  * often its secret, mail addresses and phone numbers are people's, and a failure may quote a body.
  */
 final class MetricsModeFilter {

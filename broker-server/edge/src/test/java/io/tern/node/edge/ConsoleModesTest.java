@@ -22,10 +22,10 @@ class ConsoleModesTest {
   @Test
   void figuresOnlyReadsAndLookAddsMessages() {
     String reads = "\\w+:(Get|List|Describe)\\w+";
-    assertThat(ConsoleOperations.actions(ConsoleMode.FIGURES))
+    assertThat(ConsoleOperations.actions(ConsoleMode.METRICS))
         .isNotEmpty()
         .allMatch(action -> action.matches(reads));
-    assertThat(ConsoleOperations.actions(ConsoleMode.LOOK))
+    assertThat(ConsoleOperations.actions(ConsoleMode.READ_ONLY))
         .filteredOn(action -> !action.matches(reads))
         .containsExactly("sqs:ReceiveMessage");
     assertThat(ConsoleOperations.named("ReceiveMessage")).isEmpty();

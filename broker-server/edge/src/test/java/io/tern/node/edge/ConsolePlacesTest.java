@@ -72,7 +72,7 @@ class ConsolePlacesTest {
 
   private int listen() {
     ConsoleConfig console =
-        new ConsoleConfig(ConsoleMode.CHANGE, ConsoleMode.CHANGE, List.of(), "");
+        new ConsoleConfig(ConsoleMode.READ_WRITE, ConsoleMode.READ_WRITE, List.of(), "");
     ConsolePages pages =
         new ConsolePages(
             vertx,

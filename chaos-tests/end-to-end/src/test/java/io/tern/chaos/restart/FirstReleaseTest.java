@@ -84,7 +84,7 @@ class FirstReleaseTest {
       tern(cluster, "queue create early");
       for (String words :
           List.of(
-              "user create early", "access mode log", "queue take-out early 1 --part 0 --delete")) {
+              "user create early", "access mode log", "queue delete-messages early 1 --part 0")) {
         assertThatThrownBy(() -> tern(cluster, words)).hasMessageContaining("finish the upgrade");
       }
       assertThatThrownBy(() -> tern(cluster, "encryption rotate"))

@@ -140,7 +140,7 @@ record RuleApi(NodeContext node, Buses buses, Rules rules, RequestAuthorizer aut
                           name.key(),
                           withTargets(caller, request, new EventRule(created, List::of))));
             })
-        .thenApply(_ -> new TargetChanges(request).result(name.arn()));
+        .thenApply(_ -> PutRuleResult.newBuilder().setRuleArn(name.arn()).build());
   }
 
   /** When the role of a rule is replaced, the targets without one of their own follow. */

@@ -55,9 +55,4 @@ record TargetChanges(PutRuleRequest rule) {
         : mayAdd.thenCompose(_ ->
             authorizer.admit(Needs.of(EventsGrpc.getRemoveTargetsMethod()), caller, removals()));
   }
-
-  PutRuleResult result(String arn) {
-    PutRuleResult.Builder result = PutRuleResult.newBuilder().setRuleArn(arn);
-    return (isEmpty() ? result : result.setChangedTargets(true)).build();
-  }
 }

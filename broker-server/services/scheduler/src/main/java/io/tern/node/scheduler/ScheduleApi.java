@@ -97,14 +97,12 @@ record ScheduleApi(
   }
 
   /**
-   * A zone without an IANA name stays valid in a file, and in an update that leaves it as it is.
+   * A zone without an IANA name stays valid in an update that leaves it as it is.
    */
   private CompletableFuture<Void> checkZone(
       Caller caller, Message request, GetScheduleResult settings) {
     String zone = settings.getScheduleExpressionTimezone();
-    if (ScheduleChecks.isIanaZone(zone)
-        || (request instanceof CreateScheduleRequest create && create.getAllowsAnyZone())
-        || (request instanceof UpdateScheduleRequest update && update.getAllowsAnyZone())) {
+    if (ScheduleChecks.isIanaZone(zone)) {
       return CompletableFuture.completedFuture(null);
     }
     if (request instanceof CreateScheduleRequest) {
