@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs one of the programs in io.tern.chaos.run. Called by make chaos, make mutations and make recovery:
+# Runs one of the programs in io.tern.chaos.run. Called by make chaos, make suite NAME=mutations and make measure NAME=recovery:
 #   chaos.sh ChaosMain -Dchaos.seed=1
 set -eu
 cd "$(dirname "$0")/.."

@@ -26,15 +26,15 @@ jobs:
         with:
           node-version: "26"
       - name: 100,000 random histories
-        run: make simulate SEEDS=100000
+        run: make suite NAME=simulate SEEDS=100000
       - name: The real Raft layer under new seeds
-        run: make random-raft MINUTES=15 SEED=${{ github.run_number }}000
+        run: make suite NAME=random-raft MINUTES=15 SEED=${{ github.run_number }}000
       - name: The property tests with other input
         run: make check ARGS=-Dtern.property.seed=${{ github.run_number }}
       - name: Twenty kills of each kind
-        run: make kills KILLS=20
+        run: make suite NAME=KillTest,FanOutTest ARGS="-Dtern.chaos.kills=20 -Dtern.chaos.fanOutKills=20"
       - name: A minute of the fuzzer for each parser
-        run: make fuzz SECONDS=60 SEED=${{ github.run_number }}
+        run: make suite NAME=fuzz SECONDS=60 SEED=${{ github.run_number }}
   suite:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -88,15 +88,15 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       # Some steps need root, and all write to the same target folders, so all run as root.
       - name: All conformance cases on one node and on three
-        run: sudo -E env "PATH=$PATH" make conformance
+        run: sudo -E env "PATH=$PATH" make suite NAME=conformance
       - name: The same, of a closed cluster
-        run: sudo -E env "PATH=$PATH" make conformance ACCESS=closed
+        run: sudo -E env "PATH=$PATH" make suite NAME=conformance ACCESS=closed
       - name: 100,000 policies under the eyes of another evaluator
-        run: sudo -E env "PATH=$PATH" make policies CASES=100000 SEED=${{ github.run_number }}
+        run: sudo -E env "PATH=$PATH" make suite NAME=policies CASES=100000 SEED=${{ github.run_number }}
       - name: A million signed requests with one byte changed
-        run: sudo -E env "PATH=$PATH" make signatures SEED=${{ github.run_number }}
+        run: sudo -E env "PATH=$PATH" make suite NAME=signatures SEED=${{ github.run_number }}
       - name: Nodes that clients fill
-        run: sudo -E env "PATH=$PATH" make fill
+        run: sudo -E env "PATH=$PATH" make suite NAME=fill
   chaos:
     runs-on: ubuntu-24.04
     timeout-minutes: 350
@@ -112,9 +112,9 @@ jobs:
           java-version: "25"
           cache: maven
       - name: Bugs that must be found
-        run: sudo -E env "PATH=$PATH" make mutations
+        run: sudo -E env "PATH=$PATH" make suite NAME=mutations
       - name: A cluster that grows and shrinks
-        run: sudo -E env "PATH=$PATH" make membership SEED=${{ github.run_number }}
+        run: sudo -E env "PATH=$PATH" make suite NAME=membership SEED=${{ github.run_number }}
       - name: Four and a half hours of random faults
         run: sudo -E env "PATH=$PATH" make chaos SEED=${{ github.run_number }}000 SEEDS=1000 MINUTES=270
       - name: The reports

@@ -219,7 +219,7 @@ test("time from a cold start of the page to the overview, and to the next screen
 test("pictures for the manual", { slow: true, control: true }, async ({ page, open, startCluster }) => {
   const [node] = (await startCluster(3, "--cluster-name=tea-shop")).nodes;
   const { trade } = await openShop(node);
-  // Charts need some minutes to fill, which make console-pictures allows.
+  // Charts need some minutes to fill, which make suite NAME=console-pictures allows.
   const end = Date.now() + 1000 * Number(process.env.CONSOLE_CHART_SECONDS ?? 1);
   for (let round = 0; Date.now() < end; round++) await Promise.all([trade(round), pause(2000)]);
   for (const [name, colorScheme] of Object.entries({ overview: "light", messages: "dark", topology: "light" })) {

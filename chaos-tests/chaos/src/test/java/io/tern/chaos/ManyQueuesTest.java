@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A real node's heap does not depend on the past of its queues, in the machine or anywhere else.
- * {@code make many-queues} sets the size.
+ * {@code make measure NAME=many-queues} sets the size.
  */
 @Tag("system")
 class ManyQueuesTest {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Overload is no fault of one node: it ends none, and leaders stay, even if all disks are slow.
- * {@code make saturation} runs it at full length.
+ * {@code make suite NAME=saturation} runs it at full length.
  */
 @Tag("alone")
 @Tag("cluster")

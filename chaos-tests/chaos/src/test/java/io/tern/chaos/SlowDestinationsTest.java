@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Prints the rates of one node's deliveries to destinations with a real latency. Each case runs
- * twice, and the second run is warm. {@code make destinations} sets their size.
+ * twice, and the second run is warm. {@code make measure NAME=destinations} sets their size.
  */
 @Tag("limits")
 class SlowDestinationsTest {

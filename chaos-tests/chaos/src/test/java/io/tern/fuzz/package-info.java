@@ -1,4 +1,4 @@
-/** Inputs for everything that the project parses itself, for make fuzz. */
+/** Inputs for everything that the project parses itself, for make suite NAME=fuzz. */
 @NullMarked
 package io.tern.fuzz;
 

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The whole cluster, a history for each seed. {@code make simulate SEEDS=N} runs more of them,
- * {@code make simulate SEED=S} one, {@code make simulate TRACE=S} prints all that happens in it.
+ * The whole cluster, a history for each seed. {@code make suite NAME=simulate SEEDS=N} runs more of them,
+ * {@code make suite NAME=simulate SEED=S} one, {@code make suite NAME=simulate TRACE=S} prints all that happens in it.
  */
 @Tag("once")
 class ClusterSimulatorTest {
@@ -93,7 +93,7 @@ class ClusterSimulatorTest {
       return new ClusterSimulation(seed, PlantedBug.NONE, lines(seed)).run();
     } catch (AssertionError | RuntimeException failure) {
       throw new AssertionError(
-          "seed=%d failed; replay it with: make simulate SEED=%d, or TRACE=%d to see every event: %s"
+          "seed=%d failed; replay it with: make suite NAME=simulate SEED=%d, or TRACE=%d to see every event: %s"
               .formatted(seed, seed, seed, failure.getMessage()),
           failure);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A stream on the simulated cluster, for each seed. It takes the settings of {@code make simulate}.
+ * A stream on the simulated cluster, for each seed. It takes the settings of {@code make suite NAME=simulate}.
  */
 @Tag("once")
 class StreamSimulatorTest {
@@ -51,7 +51,7 @@ class StreamSimulatorTest {
       return result;
     } catch (AssertionError | RuntimeException failure) {
       throw new AssertionError(
-          "seed=%d failed with a stream; replay it with: make simulate SEED=%d"
+          "seed=%d failed with a stream; replay it with: make suite NAME=simulate SEED=%d"
               .formatted(seed, seed),
           failure);
     }

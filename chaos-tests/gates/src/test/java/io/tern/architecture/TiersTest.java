@@ -28,7 +28,7 @@ class TiersTest {
           "\\.kubernetes\\.\\w+Test", "make kubernetes builds a cluster, and takes 75 minutes",
           "\\.SoakMain", "make soak shows trends only after 90 minutes",
           "\\.ChaosMain", "make chaos needs new seeds; the suite faults runs each fault once",
-          "\\.MutationMain", "make mutations needs a chaos run for each planted bug",
+          "\\.MutationMain", "make suite NAME=mutations needs a chaos run for each planted bug",
           "\\.(Recovery|ZoneReturn)Main", "it measures times, which need an idle machine");
 
   /** For each service, its end-to-end case in {@code make test}. */

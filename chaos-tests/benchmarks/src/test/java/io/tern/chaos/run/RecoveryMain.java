@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Measures how long queues take no message because of a fault: what {@code make recovery} calls.
+ * Measures how long queues take no message because of a fault: what {@code make measure NAME=recovery} calls.
  * Faults are those named by {@code chaos.nemeses}, each {@code chaos.times} times; every queue is
  * tried at every node all the time. The gap of a fault is the longest time between two
  * acknowledgements that any queue had through the healthy nodes. It also measures the time from the

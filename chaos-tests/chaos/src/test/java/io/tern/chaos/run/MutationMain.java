@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Runs real clusters with a planted bug each, and asks that the checkers find it: what {@code make
- * mutations} calls. Ends with 1 when one was not found.
+ * suite NAME=mutations} calls. Ends with 1 when one was not found.
  */
 public final class MutationMain {
   private MutationMain() {}
