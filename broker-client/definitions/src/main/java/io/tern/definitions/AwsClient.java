@@ -115,7 +115,6 @@ public record AwsClient(
   }
 
   private AwsReply call(String action, Map<String, String> headers, String body) {
-    long pauseMillis = ImportLimits.FIRST_PAUSE_MILLIS;
     for (int attempt = 1; ; attempt++) {
       try {
         return read(action, send(headers, body.getBytes(UTF_8)));
@@ -133,8 +132,7 @@ public record AwsClient(
               Exit.UNREACHABLE, action + " at " + url + " failed: " + shown(cause), unanswered);
         }
       }
-      Pause.forMillis(pauseMillis);
-      pauseMillis = Math.min(2 * pauseMillis, ImportLimits.LONGEST_PAUSE_MILLIS);
+      Pause.forMillis(ImportLimits.BACKOFF.millis(attempt));
     }
   }
 

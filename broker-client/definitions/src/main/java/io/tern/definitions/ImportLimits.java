@@ -1,5 +1,7 @@
 package io.tern.definitions;
 
+import io.tern.support.Backoff;
+
 /** The limits of reading and applying a definitions file. */
 public final class ImportLimits {
   /** Bytes of a file. */
@@ -29,10 +31,7 @@ public final class ImportLimits {
   /** Tries of one request that gets no answer. */
   static final int UNANSWERED_ATTEMPTS = 3;
 
-  /** The pause before the second try. It doubles with each further one, up to the longest. */
-  static final long FIRST_PAUSE_MILLIS = 100;
-
-  static final long LONGEST_PAUSE_MILLIS = 5_000;
+  static final Backoff BACKOFF = new Backoff(100, 5_000);
 
   /** Requests for one list of a source. It ends a list whose pages go on for ever. */
   static final int LIST_REQUESTS = 50_000;

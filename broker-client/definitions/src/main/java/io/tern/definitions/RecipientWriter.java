@@ -226,23 +226,13 @@ record RecipientWriter(Session session) {
   }
 
   private static <T> T repeat(Supplier<T> call) {
-    long pauseMillis = ImportLimits.FIRST_PAUSE_MILLIS;
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return call.get();
-      } catch (StatusRuntimeException refusal) {
-        boolean isTemporary =
-            Failures.code(refusal)
-                .map(code -> code.matches("ServiceUnavailable|.*Throttl.*"))
-                .orElse(true);
-        if (!isTemporary
-            || refusal.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-            || attempt == ImportLimits.ATTEMPTS) {
-          throw refusal;
-        }
-      }
-      Pause.forMillis(pauseMillis);
-      pauseMillis = Math.min(2 * pauseMillis, ImportLimits.LONGEST_PAUSE_MILLIS);
-    }
+    return ImportLimits.BACKOFF.retry(ImportLimits.ATTEMPTS, RecipientWriter::isTemporary, call);
+  }
+
+  private static boolean isTemporary(StatusRuntimeException refusal) {
+    return refusal.getStatus().getCode() != Status.Code.UNIMPLEMENTED
+        && Failures.code(refusal)
+            .map(code -> code.matches("ServiceUnavailable|.*Throttl.*"))
+            .orElse(true);
   }
 }

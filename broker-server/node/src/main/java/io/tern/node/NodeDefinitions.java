@@ -6,7 +6,7 @@ import io.tern.definitions.DefinitionsFile;
 import io.tern.definitions.setup.Changes;
 import io.tern.definitions.setup.Setup;
 import io.tern.node.catalogue.CatalogueMirror;
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.grpc.LocalChannel;

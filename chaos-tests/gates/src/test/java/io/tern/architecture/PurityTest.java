@@ -86,6 +86,7 @@ class PurityTest {
             ALL,
             List.of(
                 "io.tern.node.config.RandomIds",
+                "io.tern.support.Backoff",
                 "io.tern.node.sns.SandboxApi",
                 "io.tern.node.sts.StsApi",
                 "io.tern.node.users.SecretKeys",

@@ -1,6 +1,7 @@
 package io.tern.command.stream;
 
 import com.google.protobuf.ByteString;
+import io.tern.support.Pause;
 import io.tern.command.output.ItemStream;
 import io.tern.command.output.Value;
 import io.tern.definitions.setup.StreamLimits;
@@ -54,20 +55,21 @@ final class RecordBatches {
     List<PutRecordsRequestEntry> left = List.copyOf(batch);
     batch.clear();
     batchBytes = 0;
-    Retries retries = new Retries();
+    int failures = 0;
     while (!left.isEmpty()) {
       PutRecordsRequest request =
           PutRecordsRequest.newBuilder().setStreamName(name).addAllRecords(left).build();
       List<PutRecordsResultEntry> results =
-          retries.call(() -> session.kinesis().putRecords(request)).getRecordsList();
+          Retries.call(() -> session.kinesis().putRecords(request)).getRecordsList();
       left = failed(left, results);
-      if (left.size() < results.size()) {
-        retries = new Retries();
-      }
-      if (!left.isEmpty() && !retries.pause()) {
+      failures = left.size() < results.size() ? 1 : failures + 1;
+      if (failures == StreamLimits.ATTEMPTS) {
         PutRecordsResultEntry refusal = results.getFirst();
         throw CommandFailure.refused(
             Printable.cell(refusal.getErrorMessage()) + " (" + refusal.getErrorCode() + ")");
+      }
+      if (!left.isEmpty()) {
+        Pause.forMillis(StreamLimits.BACKOFF.millis(failures));
       }
     }
   }

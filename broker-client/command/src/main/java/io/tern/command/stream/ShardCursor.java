@@ -34,8 +34,7 @@ final class ShardCursor {
   /** Gets an iterator now, which fixes the position LATEST. */
   void open() {
     iterator =
-        new Retries()
-            .call(() -> session.kinesis().getShardIterator(position.build()))
+        Retries.call(() -> session.kinesis().getShardIterator(position.build()))
             .getShardIterator();
   }
 
@@ -68,6 +67,6 @@ final class ShardCursor {
   private GetRecordsResult getRecords(int limit) {
     GetRecordsRequest request =
         GetRecordsRequest.newBuilder().setShardIterator(iterator).setLimit(limit).build();
-    return new Retries().call(() -> session.kinesis().getRecords(request));
+    return Retries.call(() -> session.kinesis().getRecords(request));
   }
 }

@@ -117,7 +117,7 @@ final class StreamTail {
   }
 
   private void addNewShards(GetShardIteratorRequest start) {
-    for (Shard shard : new Retries().call(stream::shards)) {
+    for (Shard shard : Retries.call(stream::shards)) {
       if (isNew(shard.getShardId())) {
         newestShard = shard.getShardId();
         unfinished.put(newestShard, new ShardCursor(stream.session(), shard, start));

@@ -1,5 +1,6 @@
 package io.tern.definitions.setup;
 
+import io.tern.support.Backoff;
 import io.tern.support.rpc.RpcLimits;
 
 /** The limits of {@code tern stream}, and those of the API that it checks before it begins. */
@@ -32,8 +33,7 @@ public final class StreamLimits {
   /** Attempts in a row without progress. With the pauses below they take about 20 seconds. */
   public static final int ATTEMPTS = 14;
 
-  public static final long FIRST_RETRY_MILLIS = 100;
-  public static final long RETRY_MILLIS = 2_000;
+  public static final Backoff BACKOFF = new Backoff(100, 2_000);
 
   /** How often a stream is asked whether it is active again: for two minutes. */
   public static final int STATUS_CHECKS = 120_000 / RpcLimits.PROGRESS_MILLIS;

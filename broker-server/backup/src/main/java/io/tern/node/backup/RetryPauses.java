@@ -1,6 +1,6 @@
 package io.tern.node.backup;
 
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import java.io.IOException;
 
 /** Waits before something is tried again. For this package. */

@@ -1,6 +1,6 @@
 package io.tern.node.cluster;
 
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.raft.RaftFailure;

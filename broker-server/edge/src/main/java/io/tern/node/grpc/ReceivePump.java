@@ -2,7 +2,7 @@ package io.tern.node.grpc;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.Failures;
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.node.queues.ReceivedMessages;
 import io.tern.node.sqs.Consuming;
 import io.tern.protocols.TernException;

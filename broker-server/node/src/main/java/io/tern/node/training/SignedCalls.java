@@ -2,6 +2,7 @@ package io.tern.node.training;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tern.support.Backoff;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.config.WallClock;
 import io.tern.node.outbound.AwsSignature;
@@ -22,8 +23,7 @@ import java.util.regex.Pattern;
  */
 record SignedCalls(String url, Credentials key, WallClock clock) {
   private static final int ATTEMPTS = 12;
-  private static final long FIRST_PAUSE_MILLIS = 50;
-  private static final long LONGEST_PAUSE_MILLIS = 2_000;
+  private static final Backoff BACKOFF = new Backoff(50, 2_000);
   private static final Pattern THROTTLED = Pattern.compile("Throttl|Exceeded");
   private static final Pattern EXISTS = Pattern.compile("EntityAlreadyExists|ResourceInUse");
 
@@ -77,7 +77,7 @@ record SignedCalls(String url, Credentials key, WallClock clock) {
       if (!mayRetry || retries + 1 == ATTEMPTS) {
         throw new IOException(url + " answered " + answer.status() + ": " + answer.text());
       }
-      Pause.forMillis(Math.min(FIRST_PAUSE_MILLIS << retries, LONGEST_PAUSE_MILLIS));
+      Pause.forMillis(BACKOFF.millis(retries + 1));
     }
   }
 

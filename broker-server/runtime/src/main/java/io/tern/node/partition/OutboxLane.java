@@ -1,6 +1,6 @@
 package io.tern.node.partition;
 
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.limits.Limits;
 import java.util.ArrayDeque;

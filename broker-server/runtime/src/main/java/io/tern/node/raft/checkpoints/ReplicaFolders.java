@@ -5,7 +5,7 @@ import io.tern.disk.CheckpointManifest;
 import io.tern.disk.Checkpoints;
 import io.tern.disk.DamagedCheckpoint;
 import io.tern.disk.SegmentStore;
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.RaftPorts;
 import io.tern.node.raft.disk.DiskReserve;

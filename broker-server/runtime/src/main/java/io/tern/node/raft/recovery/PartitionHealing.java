@@ -2,7 +2,7 @@ package io.tern.node.raft.recovery;
 
 import io.tern.disk.AppliedIndex;
 import io.tern.disk.Checkpoints;
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.node.raft.RaftPorts;
 import io.tern.node.raft.RaftSettings;

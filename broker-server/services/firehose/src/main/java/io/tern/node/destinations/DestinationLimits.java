@@ -1,6 +1,6 @@
 package io.tern.node.destinations;
 
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import java.time.Duration;
 
 /** The limits of Firehose's destinations. */

@@ -1,6 +1,6 @@
 package io.tern.node.readers;
 
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 
 /** The limits of the readers that Tern runs itself. */
 public final class ReaderLimits {

@@ -1,6 +1,6 @@
 package io.tern.node.mappings;
 
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 
 /** The limits of event source mappings. */
 public final class MappingLimits {

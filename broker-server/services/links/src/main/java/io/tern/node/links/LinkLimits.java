@@ -1,6 +1,6 @@
 package io.tern.node.links;
 
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 
 /** The limits of remotes and links; docs/connectors/links.md lists those that operators meet. */
 final class LinkLimits {

@@ -1,6 +1,6 @@
 package io.tern.node.topics;
 
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.node.partition.Scheduler;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.Command;

@@ -1,6 +1,6 @@
 package io.tern.node.topics;
 
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.state.TopicChange.ReplayChanged;
 import io.tern.state.TopicId;
 import io.tern.state.topic.Replay;

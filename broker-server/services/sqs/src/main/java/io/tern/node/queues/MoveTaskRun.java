@@ -1,6 +1,6 @@
 package io.tern.node.queues;
 
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.state.EntryTime;
 import io.tern.state.MoveTarget;
 import io.tern.state.QueueId;

@@ -2,7 +2,7 @@ package io.tern.node.targets;
 
 import com.google.protobuf.ByteString;
 import io.tern.node.api.Failures;
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.node.outbound.Quotes;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.timers.Delivery;

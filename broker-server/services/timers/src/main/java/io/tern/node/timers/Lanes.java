@@ -1,7 +1,7 @@
 package io.tern.node.timers;
 
 import io.tern.disk.ServiceRows;
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.TimedWork;
 import io.tern.node.timerstore.TimerKeys;

@@ -4,7 +4,7 @@ import io.tern.disk.ServiceRows;
 import io.tern.disk.StoreClosed;
 import io.tern.node.api.Replies;
 import io.tern.node.catalogue.RestorePause;
-import io.tern.node.config.Backoff;
+import io.tern.support.Backoff;
 import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Reserve;

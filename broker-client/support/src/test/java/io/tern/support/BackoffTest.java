@@ -1,4 +1,4 @@
-package io.tern.node.config;
+package io.tern.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
