@@ -1,5 +1,6 @@
 package io.tern.command.firehose;
 
+import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
@@ -39,26 +40,8 @@ public final class ListDeliveryStreams implements Callable<Integer> {
 
   private static Answer list(Session session, int most) {
     ListDeliveryStreamStatsRequest.Builder request = ListDeliveryStreamStatsRequest.newBuilder();
-    List<DeliveryStreamStats> streams = new ArrayList<>();
-    ListDeliveryStreamStatsResult page;
-    do {
-      page = session.console().listDeliveryStreamStats(request.build());
-      streams.addAll(page.getDeliveryStreamsList());
-      request.setPage(request.getPage() + 1);
-    } while (page.getDeliveryStreamsCount() > 0
-        && streams.size() < Math.min(most, page.getMatching()));
-    List<ShownDeliveryStream> shown =
-        streams.stream().limit(most).map(ShownDeliveryStream::new).toList();
-    boolean more = page.getMatching() > most;
-    Answer answer =
-        Answer.of(
-            new Table(
-                ShownDeliveryStream.HEADINGS,
-                shown.stream().map(ShownDeliveryStream::row).toList()),
-            "no delivery streams",
-            Value.fields()
-                .with("deliveryStreams", shown.stream().map(ShownDeliveryStream::value).toList())
-                .with("more", more));
-    return more ? answer.andLine(ListLimit.MORE) : answer;
+    Listed<DeliveryStreamStats> listed = Listed.read(most, page -> session.console().listDeliveryStreamStats(request.setPage(page).build()), ListDeliveryStreamStatsResult::getDeliveryStreamsList, ListDeliveryStreamStatsResult::getMatching);
+    List<ShownDeliveryStream> shown = listed.rows().stream().map(ShownDeliveryStream::new).toList();
+    return listed.answer(new Table(ShownDeliveryStream.HEADINGS, shown.stream().map(ShownDeliveryStream::row).toList()), "no delivery streams", "deliveryStreams", shown.stream().map(ShownDeliveryStream::value).toList());
   }
 }

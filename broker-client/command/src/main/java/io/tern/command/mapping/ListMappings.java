@@ -1,5 +1,6 @@
 package io.tern.command.mapping;
 
+import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
@@ -48,22 +49,8 @@ public final class ListMappings implements Callable<Integer> {
   private Answer list(Session session, int most) {
     ListMappingStatsRequest.Builder request =
         ListMappingStatsRequest.newBuilder().setContains(contains);
-    List<MappingStats> mappings = new ArrayList<>();
-    ListMappingStatsResult page;
-    do {
-      page = session.console().listMappingStats(request.build());
-      mappings.addAll(page.getMappingsList());
-      request.setPage(request.getPage() + 1);
-    } while (page.getMappingsCount() > 0 && mappings.size() < Math.min(most, page.getMatching()));
-    List<ShownMapping> shown = mappings.stream().limit(most).map(ShownMapping::new).toList();
-    boolean more = page.getMatching() > most;
-    Answer answer =
-        Answer.of(
-            new Table(ShownMapping.HEADINGS, shown.stream().map(ShownMapping::row).toList()),
-            "no mappings",
-            Value.fields()
-                .with("mappings", shown.stream().map(ShownMapping::value).toList())
-                .with("more", more));
-    return more ? answer.andLine(ListLimit.MORE) : answer;
+    Listed<MappingStats> listed = Listed.read(most, page -> session.console().listMappingStats(request.setPage(page).build()), ListMappingStatsResult::getMappingsList, ListMappingStatsResult::getMatching);
+    List<ShownMapping> shown = listed.rows().stream().map(ShownMapping::new).toList();
+    return listed.answer(new Table(ShownMapping.HEADINGS, shown.stream().map(ShownMapping::row).toList()), "no mappings", "mappings", shown.stream().map(ShownMapping::value).toList());
   }
 }

@@ -1,5 +1,6 @@
 package io.tern.command.queue;
 
+import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
@@ -68,8 +69,8 @@ public final class ListQueues implements Callable<Integer> {
 
   private Answer list(Session session, int most) {
     List<String> urls = QueueNames.urls(session, prefix.text(), most);
-    boolean more = urls.size() > most;
-    List<String> shown = more ? urls.subList(0, most) : urls;
+    Listed<String> listed = Listed.first(most, urls);
+    List<String> shown = listed.rows();
     List<Optional<GetQueueAttributesResult>> answers =
         session.each(shown, url -> session.sqsAtOnce().getQueueAttributes(countsOf(url)));
     List<List<String>> rows = new ArrayList<>();
@@ -89,12 +90,7 @@ public final class ListQueues implements Callable<Integer> {
             values.add(Value.fields().with("name", name).with("messages", counts.fields()));
           });
     }
-    Answer answer =
-        Answer.of(
-            new Table(List.of("QUEUE", "READY", "IN FLIGHT", "DELAYED"), rows),
-            "no queues",
-            Value.fields().with("queues", values).with("more", more));
-    return more ? answer.andLine(ListLimit.MORE) : answer;
+    return listed.answer(new Table(List.of("QUEUE", "READY", "IN FLIGHT", "DELAYED"), rows), "no queues", "queues", values);
   }
 
   private static GetQueueAttributesRequest countsOf(String url) {

@@ -1,5 +1,6 @@
 package io.tern.command.queue;
 
+import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
@@ -39,17 +40,9 @@ final class SortedQueues {
   }
 
   static Answer list(Session session, Sort order, String prefix, int most) {
-    Collection<QueueFigures> found = fetch(session, order, prefix, most);
-    boolean more = found.size() > most;
-    List<QueueFigures> shown = found.stream().limit(most).toList();
-    Answer answer =
-        Answer.of(
-            new Table(HEADINGS, shown.stream().map(SortedQueues::row).toList()),
-            "no queues",
-            Value.fields()
-                .with("queues", shown.stream().map(SortedQueues::value).toList())
-                .with("more", more));
-    return more ? answer.andLine(ListLimit.MORE) : answer;
+    Listed<QueueFigures> listed = Listed.first(most, List.copyOf(fetch(session, order, prefix, most)));
+    List<QueueFigures> shown = listed.rows();
+    return listed.answer(new Table(HEADINGS, shown.stream().map(SortedQueues::row).toList()), "no queues", "queues", shown.stream().map(SortedQueues::value).toList());
   }
 
   /** Figures may change between two pages; no queue is shown twice for that. */

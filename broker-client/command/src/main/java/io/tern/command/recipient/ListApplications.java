@@ -1,5 +1,6 @@
 package io.tern.command.recipient;
 
+import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
@@ -52,7 +53,8 @@ public final class ListApplications implements Callable<Integer> {
   private static Answer answer(List<PlatformApplication> found, int most) {
     List<List<String>> rows = new ArrayList<>();
     List<Value> values = new ArrayList<>();
-    for (PlatformApplication each : found.subList(0, Math.min(most, found.size()))) {
+    Listed<PlatformApplication> listed = Listed.first(most, found);
+    for (PlatformApplication each : listed.rows()) {
       String arn = each.getPlatformApplicationArn();
       String name = arn.substring(arn.indexOf('/') + 1);
       String method = each.getAttributesOrDefault("AuthenticationMethod", "");
@@ -69,12 +71,6 @@ public final class ListApplications implements Callable<Integer> {
               .withIf(!method.isEmpty(), "authentication", method)
               .withIf(!expiry.isEmpty(), "certificateExpiry", expiry));
     }
-    boolean more = found.size() > most;
-    Answer answer =
-        Answer.of(
-            new Table(List.of("APPLICATION", "AUTHENTICATION", "CERTIFICATE EXPIRES"), rows),
-            "no platform applications",
-            Value.fields().with("applications", values).with("more", more));
-    return more ? answer.andLine(ListLimit.MORE) : answer;
+    return listed.answer(new Table(List.of("APPLICATION", "AUTHENTICATION", "CERTIFICATE EXPIRES"), rows), "no platform applications", "applications", values);
   }
 }

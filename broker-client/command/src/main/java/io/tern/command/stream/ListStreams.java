@@ -1,5 +1,6 @@
 package io.tern.command.stream;
 
+import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
@@ -44,22 +45,8 @@ public final class ListStreams implements Callable<Integer> {
   private Answer list(Session session, int most) {
     ListStreamStatsRequest.Builder request =
         ListStreamStatsRequest.newBuilder().setPrefix(prefix.text());
-    List<StreamStats> streams = new ArrayList<>();
-    ListStreamStatsResult page;
-    do {
-      page = session.console().listStreamStats(request.build());
-      streams.addAll(page.getStreamsList());
-      request.setPage(request.getPage() + 1);
-    } while (page.getStreamsCount() > 0 && streams.size() < Math.min(most, page.getMatching()));
-    List<ShownStream> shown = streams.stream().limit(most).map(ShownStream::new).toList();
-    boolean more = page.getMatching() > most;
-    Answer answer =
-        Answer.of(
-            new Table(ShownStream.HEADINGS, shown.stream().map(ShownStream::row).toList()),
-            "no streams",
-            Value.fields()
-                .with("streams", shown.stream().map(ShownStream::value).toList())
-                .with("more", more));
-    return more ? answer.andLine(ListLimit.MORE) : answer;
+    Listed<StreamStats> listed = Listed.read(most, page -> session.console().listStreamStats(request.setPage(page).build()), ListStreamStatsResult::getStreamsList, ListStreamStatsResult::getMatching);
+    List<ShownStream> shown = listed.rows().stream().map(ShownStream::new).toList();
+    return listed.answer(new Table(ShownStream.HEADINGS, shown.stream().map(ShownStream::row).toList()), "no streams", "streams", shown.stream().map(ShownStream::value).toList());
   }
 }

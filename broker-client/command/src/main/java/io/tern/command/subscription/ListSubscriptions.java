@@ -1,5 +1,6 @@
 package io.tern.command.subscription;
 
+import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
@@ -64,10 +65,10 @@ public final class ListSubscriptions implements Callable<Integer> {
   static Answer answer(List<Subscription> found, Set<String> missingQueues, int most) {
     List<String> heads = List.of("TOPIC", "PROTOCOL", "ENDPOINT", "ARN", "NOTE");
     int columns = missingQueues.isEmpty() ? heads.size() - 1 : heads.size();
-    boolean more = found.size() > most;
+    Listed<Subscription> listed = Listed.first(most, found);
     List<List<String>> rows = new ArrayList<>();
     List<Value> values = new ArrayList<>();
-    for (Subscription each : more ? found.subList(0, most) : found) {
+    for (Subscription each : listed.rows()) {
       String name = TopicNames.of(each.getTopicArn());
       boolean isMissing = missingQueues.contains(each.getEndpoint());
       String note = isMissing ? "queue not in this cluster" : "";
@@ -83,11 +84,6 @@ public final class ListSubscriptions implements Callable<Integer> {
               .with("confirmed", each.getSubscriptionArn().startsWith("arn:"))
               .with("queueMissing", isMissing));
     }
-    Answer answer =
-        Answer.of(
-            new Table(heads.subList(0, columns), rows),
-            "no subscriptions",
-            Value.fields().with("subscriptions", values).with("more", more));
-    return more ? answer.andLine(ListLimit.MORE) : answer;
+    return listed.answer(new Table(heads.subList(0, columns), rows), "no subscriptions", "subscriptions", values);
   }
 }

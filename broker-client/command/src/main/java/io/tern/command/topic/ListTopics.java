@@ -1,5 +1,6 @@
 package io.tern.command.topic;
 
+import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
@@ -45,8 +46,8 @@ public final class ListTopics implements Callable<Integer> {
 
   private Answer list(Session session, int most) {
     List<String> arns = TopicNames.arns(session, prefix.text(), most);
-    boolean more = arns.size() > most;
-    List<String> shown = more ? arns.subList(0, most) : arns;
+    Listed<String> listed = Listed.first(most, arns);
+    List<String> shown = listed.rows();
     List<Optional<GetTopicAttributesResult>> answers =
         session.each(
             shown,
@@ -74,12 +75,7 @@ public final class ListTopics implements Callable<Integer> {
                     .with("pendingSubscriptions", pending));
           });
     }
-    Answer answer =
-        Answer.of(
-            new Table(List.of("TOPIC", "SUBSCRIPTIONS", "PENDING"), rows),
-            "no topics",
-            Value.fields().with("topics", values).with("more", more));
-    return more ? answer.andLine(ListLimit.MORE) : answer;
+    return listed.answer(new Table(List.of("TOPIC", "SUBSCRIPTIONS", "PENDING"), rows), "no topics", "topics", values);
   }
 
   private static long number(Map<String, String> attributes, String name) {

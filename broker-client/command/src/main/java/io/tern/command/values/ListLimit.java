@@ -6,9 +6,6 @@ import picocli.CommandLine;
 
 /** How much a list shows. For every command that lists. */
 public final class ListLimit {
-  /** What people are told when there is more. */
-  public static final String MORE = "there are more; see --limit";
-
   @CommandLine.Option(
       names = "--limit",
       paramLabel = "N",

@@ -1,5 +1,7 @@
 package io.tern.command.webhook;
 
+import io.tern.command.output.Listed;
+import io.tern.proto.webhooks.Webhook;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.Table;
@@ -34,15 +36,8 @@ public final class ListWebhooks implements Callable<Integer> {
   }
 
   private static Answer list(Session session) {
-    List<ShownWebhook> all = new ArrayList<>();
-    for (int page = 0; ; page++) {
-      ListWebhooksResult result =
-          session.webhooks().listWebhooks(ListWebhooksRequest.newBuilder().setPage(page).build());
-      result.getWebhooksList().forEach(each -> all.add(new ShownWebhook(each)));
-      if (result.getWebhooksCount() == 0 || all.size() >= result.getMatching()) {
-        break;
-      }
-    }
+    Listed<Webhook> listed = Listed.read(Integer.MAX_VALUE, page -> session.webhooks().listWebhooks(ListWebhooksRequest.newBuilder().setPage(page).build()), ListWebhooksResult::getWebhooksList, ListWebhooksResult::getMatching);
+    List<ShownWebhook> all = listed.rows().stream().map(ShownWebhook::new).toList();
     return Answer.of(
         new Table(ShownWebhook.HEADINGS, all.stream().map(ShownWebhook::row).toList()),
         "no webhooks",
