@@ -795,7 +795,7 @@ function visible(text, lines = !1) {
 var sentence = (words) => visible(capitalized(words)).replace(/\.?$/, "."), capitalized = (words) => words.charAt(0).toUpperCase() + words.slice(1);
 
 var NO_SESSION = {
-  mode: "figures",
+  mode: "metrics",
   closed: !1,
   signedIn: !1,
   name: "",
@@ -815,7 +815,7 @@ function isOwn(arn) {
 }
 var nameOf = (arnOrUrl) => arnOrUrl.replace(/.*[:/]/, "");
 function useMay(resource, actions) {
-  let everything = !session.closed && session.mode === "change", request = { resource, actions }, { data } = usePoll("May", everything ? void 0 : request, { everyMillis: 0 });
+  let everything = !session.closed && session.mode === "read-write", request = { resource, actions }, { data } = usePoll("May", everything ? void 0 : request, { everyMillis: 0 });
   return Object.assign((...asked) => everything || asked.every((action) => data?.allowed?.includes(action)), { known: everything || data !== void 0 });
 }
 
@@ -1335,7 +1335,7 @@ function Bar({ overview, onOpen }) {
   return a3("header", { class: "bar", children: [
     a3("strong", { class: "cut", children: clusterName() }),
     a3(Health, { overview }),
-    session.mode !== "change" && a3("span", { class: "hide-narrow", children: a3(Badge, { children: session.mode === "look" ? "Read-only" : "Metrics only" }) }),
+    session.mode !== "read-write" && a3("span", { class: "hide-narrow", children: a3(Badge, { children: session.mode === "read-only" ? "Read-only" : "Metrics only" }) }),
     a3("button", { type: "button", class: "button bar-search", "aria-label": "Search", onClick: () => onOpen("palette"), children: [
       a3(Icon, { name: "search" }),
       a3("span", { class: "grow hide-narrow", children: "Search" }),
@@ -3501,7 +3501,7 @@ function Queues() {
             rows: queues,
             rowKey: (queue) => queue.name,
             columns: columns(request, setAsked),
-            selection: session.mode === "change" ? selection : void 0,
+            selection: session.mode === "read-write" ? selection : void 0,
             empty: a3(None, { narrowed })
           }
         ) }) }),
@@ -3533,7 +3533,7 @@ function columns(now, onAsk) {
       hide: "medium",
       cell: ({ partitions }) => a3("span", { class: "muted", title: partitions.join(", "), children: partitions.length > 1 ? `spread over ${partitions.length}` : partitions[0] })
     },
-    session.mode === "change" && {
+    session.mode === "read-write" && {
       label: "Actions",
       kind: "actions",
       cell: (queue) => a3(Menu, { icon: "more", label: `Actions for ${queue.name}`, children: a3(

@@ -679,7 +679,7 @@ function Messages({ name, figures }) {
       maySend: may("sqs:SendMessage")
     },
     name
-  ) : a(Card, { flush: !0, children: a(Empty, { icon: "lock", title: "You cannot view messages", children: session.mode === "figures" ? a($, { children: [
+  ) : a(Card, { flush: !0, children: a(Empty, { icon: "lock", title: "You cannot view messages", children: session.mode === "metrics" ? a($, { children: [
     "This console shows metrics only. Start the node with ",
     a("code", { children: "--console=read-only" }),
     " to view messages."

@@ -106,7 +106,7 @@ function Access({ name }) {
     may("sqs:ListQueueTags") ? name : void 0,
     async (signal) => Object.entries((await call("ListQueueTags", { QueueUrl }, signal)).Tags)
   );
-  return session.mode === "figures" ? a("p", { class: "muted", children: "The policy and tags are hidden because this console shows metrics only." }) : a("div", { class: "columns", children: [
+  return session.mode === "metrics" ? a("p", { class: "muted", children: "The policy and tags are hidden because this console shows metrics only." }) : a("div", { class: "columns", children: [
     a(
       Policy,
       {

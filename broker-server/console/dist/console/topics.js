@@ -339,7 +339,7 @@ var COUNTS = [
 ];
 function published({ publishedMillis, messageId }) {
   let time = a(Time, { millis: publishedMillis });
-  return session.mode === "figures" ? time : a("a", { href: href(["trace", messageId]), children: time });
+  return session.mode === "metrics" ? time : a("a", { href: href(["trace", messageId]), children: time });
 }
 function Broadcasts({ lists }) {
   let rows = lists.flatMap(({ endpoint, broadcasts }) => broadcasts.map((each) => ({ ...each, list: endpoint }))).sort((a2, b) => b.publishedMillis - a2.publishedMillis);
@@ -978,7 +978,7 @@ function Topic({ name, tab }) {
               flush: !0,
               title: "Subscriptions",
               about: count(total),
-              actions: session.mode !== "figures" && total > SEARCHED_FROM && a(
+              actions: session.mode !== "metrics" && total > SEARCHED_FROM && a(
                 SearchField,
                 {
                   label: "Find by whole address",

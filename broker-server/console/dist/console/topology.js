@@ -225,7 +225,7 @@ function Wire({
 }
 function Filter({ way, scene }) {
   let { link } = way;
-  return link ? link.label && way.target?.kind === "CONNECTOR" ? a("a", { class: "topo-label topo-filter", href: hrefOf(way.target), title: visible(link.label), children: a(Text, { children: link.label }) }) : link.kind === "CONNECTOR" ? a("span", { class: "topo-label", children: a(Text, { children: link.label || way.target?.noun || way.topic?.noun || "" }) }) : link.denied || session.mode === "figures" || !link.subscriptionArn ? a("span", { class: "topo-label", children: a(Text, { children: wordsOf(link) }) }) : a(
+  return link ? link.label && way.target?.kind === "CONNECTOR" ? a("a", { class: "topo-label topo-filter", href: hrefOf(way.target), title: visible(link.label), children: a(Text, { children: link.label }) }) : link.kind === "CONNECTOR" ? a("span", { class: "topo-label", children: a(Text, { children: link.label || way.target?.noun || way.topic?.noun || "" }) }) : link.denied || session.mode === "metrics" || !link.subscriptionArn ? a("span", { class: "topo-label", children: a(Text, { children: wordsOf(link) }) }) : a(
     "button",
     {
       type: "button",

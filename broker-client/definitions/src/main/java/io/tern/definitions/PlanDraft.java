@@ -5,7 +5,6 @@ import io.tern.definitions.Element.UnknownValue;
 import io.tern.definitions.setup.ScheduleSetup;
 import io.tern.definitions.setup.Setup;
 import io.tern.definitions.setup.StreamSettings;
-import io.tern.support.LimitTags;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -14,7 +14,6 @@ import io.tern.proto.sns.SetPlatformApplicationAttributesRequest;
 import io.tern.proto.sns.SetSMSAttributesRequest;
 import io.tern.proto.sns.SetSubscriptionAttributesRequest;
 import io.tern.proto.sns.SubscribeRequest;
-import io.tern.support.Pause;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.OptOuts;
 import io.tern.support.rpc.Session;

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Nodes with 512 MB of heap retain a large stream. A start, the return of a follower and a second
- * backup must cost what is new, not what is retained. {@code make measure NAME=large-stream} sets the size; the
- * disk needs four times as much.
+ * backup must cost what is new, not what is retained. {@code make measure NAME=large-stream} sets
+ * the size; the disk needs four times as much.
  */
 @Tag("benchmarks")
 @Tag("alone")

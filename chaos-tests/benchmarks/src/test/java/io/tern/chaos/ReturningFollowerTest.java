@@ -19,7 +19,8 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 /**
  * A follower of a large backlog is killed, misses writes, and returns while 10 MB a second are
  * sent. It must catch up within a bound on its disk, and end with the same state as the others. The
- * system property {@code tern.backlog.megabytes} sets the size: {@code make measure NAME=follower-return}.
+ * system property {@code tern.backlog.megabytes} sets the size: {@code make measure
+ * NAME=follower-return}.
  */
 @Tag("benchmarks")
 @Tag("alone")

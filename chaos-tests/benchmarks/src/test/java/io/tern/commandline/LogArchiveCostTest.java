@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures what the log archive costs under fan-out load, in rounds without and with it, and how
- * far behind it gets. The suite only checks that it works; {@code make measure NAME=log-archive} measures.
+ * far behind it gets. The suite only checks that it works; {@code make measure NAME=log-archive}
+ * measures.
  */
 @Tag("benchmarks")
 class LogArchiveCostTest {

@@ -19,7 +19,8 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
  * Only the disk limits a backlog of any kind. Another queue of its partition works meanwhile, and
- * after a kill each message arrives once and in order. {@code make measure NAME=backlog} sets the size.
+ * after a kill each message arrives once and in order. {@code make measure NAME=backlog} sets the
+ * size.
  */
 @Tag("system")
 class LargeBacklogTest {

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sns.SnsClient;
 
-/** Broadcasts to a topic with many devices. {@code make measure NAME=broadcast} sets their number. */
+/**
+ * Broadcasts to a topic with many devices. {@code make measure NAME=broadcast} sets their number.
+ */
 @Tag("limits")
 class WideTopicTest {
   private static final int DEVICES = Integer.getInteger("tern.broadcast.devices", 5_000);

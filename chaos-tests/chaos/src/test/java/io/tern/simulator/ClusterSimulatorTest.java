@@ -18,8 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The whole cluster, a history for each seed. {@code make suite NAME=simulate SEEDS=N} runs more of them,
- * {@code make suite NAME=simulate SEED=S} one, {@code make suite NAME=simulate TRACE=S} prints all that happens in it.
+ * The whole cluster, a history for each seed. {@code make suite NAME=simulate SEEDS=N} runs more of
+ * them, {@code make suite NAME=simulate SEED=S} one, {@code make suite NAME=simulate TRACE=S}
+ * prints all that happens in it.
  */
 @Tag("once")
 class ClusterSimulatorTest {

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A stream on the simulated cluster, for each seed. It takes the settings of {@code make suite NAME=simulate}.
+ * A stream on the simulated cluster, for each seed. It takes the settings of {@code make suite
+ * NAME=simulate}.
  */
 @Tag("once")
 class StreamSimulatorTest {

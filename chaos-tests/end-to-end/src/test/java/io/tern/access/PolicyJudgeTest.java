@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Random questions are decided as an evaluator decides them that is not ours. {@code make suite NAME=policies}
- * asks many more, or others.
+ * Random questions are decided as an evaluator decides them that is not ours. {@code make suite
+ * NAME=policies} asks many more, or others.
  */
 @Tag("system")
 class PolicyJudgeTest {

@@ -28,7 +28,8 @@ import software.amazon.awssdk.services.sns.model.Endpoint;
 import software.amazon.awssdk.services.sns.model.Subscription;
 
 /**
- * Reaches and moves many devices, half on each provider. {@code make measure NAME=devices} sets their number.
+ * Reaches and moves many devices, half on each provider. {@code make measure NAME=devices} sets
+ * their number.
  */
 @Tag("system")
 class ManyDevicesTest {

@@ -5,7 +5,6 @@ import io.tern.command.output.Console;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
-import io.tern.proto.console.CareReason;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.GetOverviewRequest;
 import io.tern.proto.console.GetOverviewResult;

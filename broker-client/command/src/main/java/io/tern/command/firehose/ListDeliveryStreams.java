@@ -1,10 +1,9 @@
 package io.tern.command.firehose;
 
-import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
+import io.tern.command.output.Listed;
 import io.tern.command.output.Table;
-import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.ListLimit;
 import io.tern.proto.console.DeliveryStreamStats;
@@ -12,7 +11,6 @@ import io.tern.proto.console.ListDeliveryStreamStatsRequest;
 import io.tern.proto.console.ListDeliveryStreamStatsResult;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -40,8 +38,18 @@ public final class ListDeliveryStreams implements Callable<Integer> {
 
   private static Answer list(Session session, int most) {
     ListDeliveryStreamStatsRequest.Builder request = ListDeliveryStreamStatsRequest.newBuilder();
-    Listed<DeliveryStreamStats> listed = Listed.read(most, page -> session.console().listDeliveryStreamStats(request.setPage(page).build()), ListDeliveryStreamStatsResult::getDeliveryStreamsList, ListDeliveryStreamStatsResult::getMatching);
+    Listed<DeliveryStreamStats> listed =
+        Listed.read(
+            most,
+            page -> session.console().listDeliveryStreamStats(request.setPage(page).build()),
+            ListDeliveryStreamStatsResult::getDeliveryStreamsList,
+            ListDeliveryStreamStatsResult::getMatching);
     List<ShownDeliveryStream> shown = listed.rows().stream().map(ShownDeliveryStream::new).toList();
-    return listed.answer(new Table(ShownDeliveryStream.HEADINGS, shown.stream().map(ShownDeliveryStream::row).toList()), "no delivery streams", "deliveryStreams", shown.stream().map(ShownDeliveryStream::value).toList());
+    return listed.answer(
+        new Table(
+            ShownDeliveryStream.HEADINGS, shown.stream().map(ShownDeliveryStream::row).toList()),
+        "no delivery streams",
+        "deliveryStreams",
+        shown.stream().map(ShownDeliveryStream::value).toList());
   }
 }

@@ -1,10 +1,9 @@
 package io.tern.command.mapping;
 
-import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
+import io.tern.command.output.Listed;
 import io.tern.command.output.Table;
-import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.ListLimit;
 import io.tern.proto.console.ListMappingStatsRequest;
@@ -12,7 +11,6 @@ import io.tern.proto.console.ListMappingStatsResult;
 import io.tern.proto.console.MappingStats;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -49,8 +47,17 @@ public final class ListMappings implements Callable<Integer> {
   private Answer list(Session session, int most) {
     ListMappingStatsRequest.Builder request =
         ListMappingStatsRequest.newBuilder().setContains(contains);
-    Listed<MappingStats> listed = Listed.read(most, page -> session.console().listMappingStats(request.setPage(page).build()), ListMappingStatsResult::getMappingsList, ListMappingStatsResult::getMatching);
+    Listed<MappingStats> listed =
+        Listed.read(
+            most,
+            page -> session.console().listMappingStats(request.setPage(page).build()),
+            ListMappingStatsResult::getMappingsList,
+            ListMappingStatsResult::getMatching);
     List<ShownMapping> shown = listed.rows().stream().map(ShownMapping::new).toList();
-    return listed.answer(new Table(ShownMapping.HEADINGS, shown.stream().map(ShownMapping::row).toList()), "no mappings", "mappings", shown.stream().map(ShownMapping::value).toList());
+    return listed.answer(
+        new Table(ShownMapping.HEADINGS, shown.stream().map(ShownMapping::row).toList()),
+        "no mappings",
+        "mappings",
+        shown.stream().map(ShownMapping::value).toList());
   }
 }

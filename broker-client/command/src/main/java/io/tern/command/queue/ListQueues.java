@@ -1,8 +1,8 @@
 package io.tern.command.queue;
 
-import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
+import io.tern.command.output.Listed;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
@@ -90,7 +90,11 @@ public final class ListQueues implements Callable<Integer> {
             values.add(Value.fields().with("name", name).with("messages", counts.fields()));
           });
     }
-    return listed.answer(new Table(List.of("QUEUE", "READY", "IN FLIGHT", "DELAYED"), rows), "no queues", "queues", values);
+    return listed.answer(
+        new Table(List.of("QUEUE", "READY", "IN FLIGHT", "DELAYED"), rows),
+        "no queues",
+        "queues",
+        values);
   }
 
   private static GetQueueAttributesRequest countsOf(String url) {

@@ -1,7 +1,5 @@
 package io.tern.command.queue;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.output.ProgressBar;
@@ -94,11 +92,11 @@ public final class RedriveQueue implements Callable<Integer> {
   private boolean needsBatches(Session session) {
     GetSeriesRequest request =
         GetSeriesRequest.newBuilder().setQueueUrl(QueueNames.url(session, name)).build();
-      QueueFigures queue = session.console().getSeries(request).getQueue();
-      return queue.getOnlyForSubscriptions()
-          || (queue.getForSubscriptions() && destination == null && !noWait)
-          || (!queue.getTakesDeadLetters()
-              && beginsWithLetterOfTarget(session, request.getQueueUrl()));
+    QueueFigures queue = session.console().getSeries(request).getQueue();
+    return queue.getOnlyForSubscriptions()
+        || (queue.getForSubscriptions() && destination == null && !noWait)
+        || (!queue.getTakesDeadLetters()
+            && beginsWithLetterOfTarget(session, request.getQueueUrl()));
   }
 
   /** No route names the queue any more once its only schedule has deleted itself. */

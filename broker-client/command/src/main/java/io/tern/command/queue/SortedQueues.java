@@ -1,10 +1,9 @@
 package io.tern.command.queue;
 
-import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
+import io.tern.command.output.Listed;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
-import io.tern.command.values.ListLimit;
 import io.tern.proto.console.ListQueueFiguresRequest;
 import io.tern.proto.console.ListQueueFiguresRequest.Sort;
 import io.tern.proto.console.ListQueueFiguresResult;
@@ -40,9 +39,14 @@ final class SortedQueues {
   }
 
   static Answer list(Session session, Sort order, String prefix, int most) {
-    Listed<QueueFigures> listed = Listed.first(most, List.copyOf(fetch(session, order, prefix, most)));
+    Listed<QueueFigures> listed =
+        Listed.first(most, List.copyOf(fetch(session, order, prefix, most)));
     List<QueueFigures> shown = listed.rows();
-    return listed.answer(new Table(HEADINGS, shown.stream().map(SortedQueues::row).toList()), "no queues", "queues", shown.stream().map(SortedQueues::value).toList());
+    return listed.answer(
+        new Table(HEADINGS, shown.stream().map(SortedQueues::row).toList()),
+        "no queues",
+        "queues",
+        shown.stream().map(SortedQueues::value).toList());
   }
 
   /** Figures may change between two pages; no queue is shown twice for that. */

@@ -1,7 +1,5 @@
 package io.tern.command.queue;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
@@ -19,15 +17,15 @@ public record SourceConnectors(List<ResourceSummary> all, boolean isComplete) {
   public static SourceConnectors of(Session session, String sourceArn) {
     ListResourcesRequest.Builder request = ListResourcesRequest.newBuilder().setSource(sourceArn);
     List<ResourceSummary> all = new ArrayList<>();
-      ListResourcesResult page;
-      do {
-        page = session.console().listResources(request.build());
-        all.addAll(page.getResourcesList());
-        request.setPage(request.getPage() + 1);
-      } while (page.getResourcesCount() > 0 && all.size() < page.getMatching());
-      return new SourceConnectors(
-          all,
-          page.getTypesList().stream().allMatch(type -> !type.getHasWork() || type.getMayList()));
+    ListResourcesResult page;
+    do {
+      page = session.console().listResources(request.build());
+      all.addAll(page.getResourcesList());
+      request.setPage(request.getPage() + 1);
+    } while (page.getResourcesCount() > 0 && all.size() < page.getMatching());
+    return new SourceConnectors(
+        all,
+        page.getTypesList().stream().allMatch(type -> !type.getHasWork() || type.getMayList()));
   }
 
   /**

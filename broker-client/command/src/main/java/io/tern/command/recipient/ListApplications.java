@@ -1,8 +1,8 @@
 package io.tern.command.recipient;
 
-import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
+import io.tern.command.output.Listed;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
@@ -71,6 +71,10 @@ public final class ListApplications implements Callable<Integer> {
               .withIf(!method.isEmpty(), "authentication", method)
               .withIf(!expiry.isEmpty(), "certificateExpiry", expiry));
     }
-    return listed.answer(new Table(List.of("APPLICATION", "AUTHENTICATION", "CERTIFICATE EXPIRES"), rows), "no platform applications", "applications", values);
+    return listed.answer(
+        new Table(List.of("APPLICATION", "AUTHENTICATION", "CERTIFICATE EXPIRES"), rows),
+        "no platform applications",
+        "applications",
+        values);
   }
 }

@@ -1,6 +1,5 @@
 package io.tern.command.rpc;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Console;
 import io.tern.definitions.setup.ShortArns;

@@ -1,10 +1,9 @@
 package io.tern.command.stream;
 
-import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
+import io.tern.command.output.Listed;
 import io.tern.command.output.Table;
-import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.ListLimit;
 import io.tern.command.values.NamePrefix;
@@ -13,7 +12,6 @@ import io.tern.proto.console.ListStreamStatsResult;
 import io.tern.proto.console.StreamStats;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -45,8 +43,17 @@ public final class ListStreams implements Callable<Integer> {
   private Answer list(Session session, int most) {
     ListStreamStatsRequest.Builder request =
         ListStreamStatsRequest.newBuilder().setPrefix(prefix.text());
-    Listed<StreamStats> listed = Listed.read(most, page -> session.console().listStreamStats(request.setPage(page).build()), ListStreamStatsResult::getStreamsList, ListStreamStatsResult::getMatching);
+    Listed<StreamStats> listed =
+        Listed.read(
+            most,
+            page -> session.console().listStreamStats(request.setPage(page).build()),
+            ListStreamStatsResult::getStreamsList,
+            ListStreamStatsResult::getMatching);
     List<ShownStream> shown = listed.rows().stream().map(ShownStream::new).toList();
-    return listed.answer(new Table(ShownStream.HEADINGS, shown.stream().map(ShownStream::row).toList()), "no streams", "streams", shown.stream().map(ShownStream::value).toList());
+    return listed.answer(
+        new Table(ShownStream.HEADINGS, shown.stream().map(ShownStream::row).toList()),
+        "no streams",
+        "streams",
+        shown.stream().map(ShownStream::value).toList());
   }
 }

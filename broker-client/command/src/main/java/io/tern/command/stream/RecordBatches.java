@@ -1,7 +1,6 @@
 package io.tern.command.stream;
 
 import com.google.protobuf.ByteString;
-import io.tern.support.Pause;
 import io.tern.command.output.ItemStream;
 import io.tern.command.output.Value;
 import io.tern.definitions.setup.StreamLimits;
@@ -9,6 +8,7 @@ import io.tern.proto.kinesis.PutRecordsRequest;
 import io.tern.proto.kinesis.PutRecordsRequestEntry;
 import io.tern.proto.kinesis.PutRecordsResultEntry;
 import io.tern.support.CommandFailure;
+import io.tern.support.Pause;
 import io.tern.support.Printable;
 import io.tern.support.rpc.Session;
 import java.io.IOException;

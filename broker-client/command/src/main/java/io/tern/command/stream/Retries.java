@@ -1,8 +1,6 @@
 package io.tern.command.stream;
 
-import io.grpc.StatusRuntimeException;
 import io.tern.definitions.setup.StreamLimits;
-import io.tern.support.Pause;
 import io.tern.support.rpc.Failures;
 import java.util.Set;
 import java.util.function.Supplier;

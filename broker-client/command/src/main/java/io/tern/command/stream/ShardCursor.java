@@ -34,8 +34,7 @@ final class ShardCursor {
   /** Gets an iterator now, which fixes the position LATEST. */
   void open() {
     iterator =
-        Retries.call(() -> session.kinesis().getShardIterator(position.build()))
-            .getShardIterator();
+        Retries.call(() -> session.kinesis().getShardIterator(position.build())).getShardIterator();
   }
 
   GetRecordsResult read(int limit) {

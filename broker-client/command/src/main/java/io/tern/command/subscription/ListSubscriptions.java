@@ -1,8 +1,8 @@
 package io.tern.command.subscription;
 
-import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
+import io.tern.command.output.Listed;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
@@ -84,6 +84,7 @@ public final class ListSubscriptions implements Callable<Integer> {
               .with("confirmed", each.getSubscriptionArn().startsWith("arn:"))
               .with("queueMissing", isMissing));
     }
-    return listed.answer(new Table(heads.subList(0, columns), rows), "no subscriptions", "subscriptions", values);
+    return listed.answer(
+        new Table(heads.subList(0, columns), rows), "no subscriptions", "subscriptions", values);
   }
 }

@@ -1,8 +1,8 @@
 package io.tern.command.topic;
 
-import io.tern.command.output.Listed;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
+import io.tern.command.output.Listed;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
@@ -75,7 +75,11 @@ public final class ListTopics implements Callable<Integer> {
                     .with("pendingSubscriptions", pending));
           });
     }
-    return listed.answer(new Table(List.of("TOPIC", "SUBSCRIPTIONS", "PENDING"), rows), "no topics", "topics", values);
+    return listed.answer(
+        new Table(List.of("TOPIC", "SUBSCRIPTIONS", "PENDING"), rows),
+        "no topics",
+        "topics",
+        values);
   }
 
   private static long number(Map<String, String> attributes, String name) {

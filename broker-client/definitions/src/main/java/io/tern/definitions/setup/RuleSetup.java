@@ -7,7 +7,6 @@ import io.tern.proto.events.ListRulesRequest;
 import io.tern.proto.events.ListRulesResult;
 import io.tern.proto.events.ListTargetsByRuleRequest;
 import io.tern.proto.events.PutRuleRequest;
-import io.tern.proto.events.PutTargetsRequest;
 import io.tern.proto.events.RemoveTargetsRequest;
 import io.tern.proto.events.Rule;
 import io.tern.proto.events.Target;
@@ -146,8 +145,7 @@ public record RuleSetup(
     }
     BusSetup.addTags(changes, session, arn(arns), tags);
     if (!old.rule.equals(settings) || !Set.copyOf(old.targets).equals(Set.copyOf(wanted.targets))) {
-      changes.addFinal(
-          "settings", () -> wanted.replace(session, old));
+      changes.addFinal("settings", () -> wanted.replace(session, old));
     }
     return changes.apply(dryRun);
   }

@@ -21,11 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * A schedule, which may have {@link ShortArns} and needs neither a role nor a window.
- */
-public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted)
-    implements Setup {
+/** A schedule, which may have {@link ShortArns} and needs neither a role nor a window. */
+public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted) implements Setup {
   /**
    * The API requires a role. One that does not exist leaves a schedule with its author's
    * permissions.
@@ -150,16 +147,11 @@ public record ScheduleSetup(CreateScheduleRequest schedule, Unlisted unlisted)
         ShortArns.changed(DEFAULTS, arns::expanded).toBuilder().mergeFrom(listed.build()).build();
     Found found = existing.map(old -> Found.differing(!old.equals(wanted))).orElse(Found.NOTHING);
     if (found == Found.NOTHING && !dryRun) {
-      session
-          .scheduler()
-          .createSchedule(
-              wanted.toBuilder().setAllowsPastStart(true).build());
+      session.scheduler().createSchedule(wanted.toBuilder().setAllowsPastStart(true).build());
     } else if (found == Found.DIFFERENT && !dryRun) {
       session
           .scheduler()
-          .updateSchedule(
-              SameFields.copy(wanted, UpdateScheduleRequest.newBuilder())
-                  .build());
+          .updateSchedule(SameFields.copy(wanted, UpdateScheduleRequest.newBuilder()).build());
     }
     return found;
   }

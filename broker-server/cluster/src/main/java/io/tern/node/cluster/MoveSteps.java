@@ -1,6 +1,5 @@
 package io.tern.node.cluster;
 
-import io.tern.support.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.raft.RaftFailure;
@@ -13,6 +12,7 @@ import io.tern.state.catalogue.ReplicaMove;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.placement.PlacementStep;
 import io.tern.state.placement.PlacementStep.Work;
+import io.tern.support.Backoff;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,6 @@ package io.tern.node.grpc;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.Failures;
-import io.tern.support.Backoff;
 import io.tern.node.queues.ReceivedMessages;
 import io.tern.node.sqs.Consuming;
 import io.tern.protocols.TernException;
@@ -10,6 +9,7 @@ import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.GrpcLimits;
 import io.tern.state.limits.Limits;
+import io.tern.support.Backoff;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

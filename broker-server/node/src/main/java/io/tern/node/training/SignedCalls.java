@@ -2,11 +2,11 @@ package io.tern.node.training;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tern.support.Backoff;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.config.WallClock;
 import io.tern.node.outbound.AwsSignature;
 import io.tern.state.Bytes;
+import io.tern.support.Backoff;
 import io.tern.support.Pause;
 import java.io.IOException;
 import java.io.InputStream;

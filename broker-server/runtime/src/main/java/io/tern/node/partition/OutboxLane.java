@@ -1,8 +1,8 @@
 package io.tern.node.partition;
 
-import io.tern.support.Backoff;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.limits.Limits;
+import io.tern.support.Backoff;
 import java.util.ArrayDeque;
 import java.util.List;
 

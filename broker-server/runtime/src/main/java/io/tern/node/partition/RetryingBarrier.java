@@ -1,8 +1,8 @@
 package io.tern.node.partition;
 
-import io.tern.support.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.state.limits.Limits;
+import io.tern.support.Backoff;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

@@ -17,11 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Measures how long queues take no message because of a fault: what {@code make measure NAME=recovery} calls.
- * Faults are those named by {@code chaos.nemeses}, each {@code chaos.times} times; every queue is
- * tried at every node all the time. The gap of a fault is the longest time between two
- * acknowledgements that any queue had through the healthy nodes. It also measures the time from the
- * end of the fault, which starts a node that was down, until all nodes are ready.
+ * Measures how long queues take no message because of a fault: what {@code make measure
+ * NAME=recovery} calls. Faults are those named by {@code chaos.nemeses}, each {@code chaos.times}
+ * times; every queue is tried at every node all the time. The gap of a fault is the longest time
+ * between two acknowledgements that any queue had through the healthy nodes. It also measures the
+ * time from the end of the fault, which starts a node that was down, until all nodes are ready.
  */
 public final class RecoveryMain {
   private static final int PAUSE_MILLIS = 100;

@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
 
 /**
  * Measures what clients notice of the loss of a zone and of its return, under steady load: what
- * {@code make measure NAME=zone-return} calls. {@code chaos.nodes} nodes as plain processes in three zones;
- * those of the last zone are killed, stay away for {@code chaos.awaySeconds}, and come back. Prints
- * how long queues took no message, and a line for each second with the calls done and the CPU that
- * each node used.
+ * {@code make measure NAME=zone-return} calls. {@code chaos.nodes} nodes as plain processes in
+ * three zones; those of the last zone are killed, stay away for {@code chaos.awaySeconds}, and come
+ * back. Prints how long queues took no message, and a line for each second with the calls done and
+ * the CPU that each node used.
  */
 public final class ZoneReturnMain {
   private static final int ZONES = 3;

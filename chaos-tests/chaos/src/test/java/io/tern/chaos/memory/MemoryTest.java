@@ -21,8 +21,8 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 /**
  * Nodes with little heap are filled with everything that clients can make grow. None ends; what is
  * refused is refused in a form that SDKs try again; a start finds all that was acknowledged;
- * consumers go on; once definitions are deleted, new ones are taken. {@code make suite NAME=fill} does it for
- * ten minutes.
+ * consumers go on; once definitions are deleted, new ones are taken. {@code make suite NAME=fill}
+ * does it for ten minutes.
  */
 @Tag("system")
 class MemoryTest {

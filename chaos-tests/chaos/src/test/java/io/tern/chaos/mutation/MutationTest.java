@@ -8,7 +8,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The words that planted bugs change are still there; {@code make suite NAME=mutations} finds the bugs. */
+/**
+ * The words that planted bugs change are still there; {@code make suite NAME=mutations} finds the
+ * bugs.
+ */
 class MutationTest {
   @TempDir private Path folder = Path.of("");
 

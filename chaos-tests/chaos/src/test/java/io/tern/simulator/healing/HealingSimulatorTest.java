@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tries to break the argument of docs/design/replication.md; {@code make suite NAME=simulate} tries longer.
+ * Tries to break the argument of docs/design/replication.md; {@code make suite NAME=simulate} tries
+ * longer.
  */
 @Tag("once")
 class HealingSimulatorTest {

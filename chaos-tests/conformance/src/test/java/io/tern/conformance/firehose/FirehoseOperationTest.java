@@ -20,7 +20,6 @@ import io.tern.client.TernClient;
 import io.tern.commandline.Outcome;
 import io.tern.commandline.Tern;
 import io.tern.conformance.ClosedRun;
-import io.tern.conformance.sns.WebReceiver;
 import io.tern.proto.access.AccessGrpc;
 import io.tern.proto.access.ApplyAccessRequest;
 import io.tern.proto.access.Declaration;
@@ -58,11 +57,7 @@ class FirehoseOperationTest {
   private static final String DENIED = "AccessDeniedException";
 
   private final TernCluster cluster =
-      ClosedRun.startClosed(
-          spec("closed-firehose")
-              .withFlags(
-                  "--audit-data",
-                  "--log-format=json"));
+      ClosedRun.startClosed(spec("closed-firehose").withFlags("--audit-data", "--log-format=json"));
   private final Firehose owner = new Firehose(cluster.endpoints(), ClosedRun.OWNER);
 
   @AfterAll

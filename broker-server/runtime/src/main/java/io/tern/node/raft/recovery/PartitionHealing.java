@@ -2,7 +2,6 @@ package io.tern.node.raft.recovery;
 
 import io.tern.disk.AppliedIndex;
 import io.tern.disk.Checkpoints;
-import io.tern.support.Backoff;
 import io.tern.node.config.WallClock;
 import io.tern.node.raft.RaftPorts;
 import io.tern.node.raft.RaftSettings;
@@ -13,6 +12,7 @@ import io.tern.node.raft.log.VoteFile;
 import io.tern.node.raft.recovery.PartitionMarks.Mark;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
+import io.tern.support.Backoff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,6 @@ import io.tern.node.api.Replies;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.proto.events.EventsGrpc;
 import io.tern.proto.events.PutRuleRequest;
-import io.tern.proto.events.PutRuleResult;
 import io.tern.proto.events.PutTargetsRequest;
 import io.tern.proto.events.RemoveTargetsRequest;
 import io.tern.protocols.Needs;

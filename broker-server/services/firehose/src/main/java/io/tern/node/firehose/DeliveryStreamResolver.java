@@ -19,8 +19,7 @@ import java.util.concurrent.CompletableFuture;
  * Finds what a request is about, for the permission check. What the delivery stream itself does is
  * checked by {@link io.tern.node.api.ConnectorAccess}.
  */
-record DeliveryStreamResolver(DeliveryStreamDirectory directory)
-    implements ResourceResolver {
+record DeliveryStreamResolver(DeliveryStreamDirectory directory) implements ResourceResolver {
   @Override
   public CompletableFuture<Resources> resolve(Right right, Caller caller, Message request) {
     if (request instanceof SubscribeRequest subscribe) {

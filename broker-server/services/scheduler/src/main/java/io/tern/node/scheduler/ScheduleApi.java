@@ -96,9 +96,7 @@ record ScheduleApi(
         .thenApply(_ -> settings.getArn());
   }
 
-  /**
-   * A zone without an IANA name stays valid in an update that leaves it as it is.
-   */
+  /** A zone without an IANA name stays valid in an update that leaves it as it is. */
   private CompletableFuture<Void> checkZone(
       Caller caller, Message request, GetScheduleResult settings) {
     String zone = settings.getScheduleExpressionTimezone();

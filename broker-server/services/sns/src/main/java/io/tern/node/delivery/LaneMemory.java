@@ -5,7 +5,6 @@ import io.tern.node.memory.Reservation;
 import io.tern.node.queues.ReceivedNotification;
 import io.tern.state.QueueId;
 import io.tern.state.limits.Limits;
-import io.tern.topics.policy.Protocol;
 import io.tern.topics.policy.TopicAttributeChecks;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

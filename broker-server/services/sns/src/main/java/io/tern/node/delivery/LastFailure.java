@@ -31,7 +31,11 @@ final class LastFailure {
           case Outcome.Blocked(int status, String reason, String option) ->
               failure(
                   option.isEmpty()
-                      ? kind(status, protocol == Protocol.FIREHOSE ? unsent : "this node's credentials were refused")
+                      ? kind(
+                          status,
+                          protocol == Protocol.FIREHOSE
+                              ? unsent
+                              : "this node's credentials were refused")
                       : "the node has no " + option,
                   reason,
                   clock);

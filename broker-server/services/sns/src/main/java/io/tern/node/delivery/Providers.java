@@ -20,8 +20,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches the destinations that the operator has configured: platform applications, functions,
- * delivery streams, and the SMS and mail providers. It decides whose failure a call's is, with a {@link ProviderRecord}
- * and a {@link RecipientPace} for each, disables dead devices, and reports providers in trouble.
+ * delivery streams, and the SMS and mail providers. It decides whose failure a call's is, with a
+ * {@link ProviderRecord} and a {@link RecipientPace} for each, disables dead devices, and reports
+ * providers in trouble.
  */
 final class Providers {
   private static final Logger LOG = LoggerFactory.getLogger(Providers.class);

@@ -1,6 +1,5 @@
 package io.tern.node.topics;
 
-import io.tern.support.Backoff;
 import io.tern.node.partition.Scheduler;
 import io.tern.node.raft.RaftFailure;
 import io.tern.state.Command;
@@ -10,6 +9,7 @@ import io.tern.state.TopicCommand.Publish;
 import io.tern.state.TopicId;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
+import io.tern.support.Backoff;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

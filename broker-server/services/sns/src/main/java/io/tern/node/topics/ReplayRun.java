@@ -1,9 +1,9 @@
 package io.tern.node.topics;
 
-import io.tern.support.Backoff;
 import io.tern.state.TopicChange.ReplayChanged;
 import io.tern.state.TopicId;
 import io.tern.state.topic.Replay;
+import io.tern.support.Backoff;
 
 /** One replay under way: how it stands, and where its topic ends. Kept by {@link ReplayDriver}. */
 final class ReplayRun {

@@ -7,21 +7,15 @@ import io.tern.node.config.DeliveryConfig;
 import io.tern.node.config.DeliveryConfig.Credentials;
 import io.tern.node.config.DeliveryConfig.Functions;
 import io.tern.node.config.DeliveryConfig.Gateway;
-import io.tern.node.config.DeliveryConfig.Streams;
 import io.tern.node.config.WallClock;
 import io.tern.node.outbound.Egress;
 import io.tern.node.outbound.Outcome;
 import io.tern.state.Bytes;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -227,9 +221,7 @@ class SendersTest {
   }
 
   private Senders senders(
-      @Nullable Functions functions,
-      @Nullable Gateway texts,
-      @Nullable Gateway push)
+      @Nullable Functions functions, @Nullable Gateway texts, @Nullable Gateway push)
       throws IOException {
     Senders senders =
         new Senders(

@@ -8,7 +8,6 @@ import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.TopicMessage;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

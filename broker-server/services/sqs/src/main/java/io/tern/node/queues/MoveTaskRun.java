@@ -1,12 +1,12 @@
 package io.tern.node.queues;
 
-import io.tern.support.Backoff;
 import io.tern.state.EntryTime;
 import io.tern.state.MoveTarget;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.MoveTask;
+import io.tern.support.Backoff;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

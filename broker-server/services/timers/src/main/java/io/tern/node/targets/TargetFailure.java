@@ -2,7 +2,6 @@ package io.tern.node.targets;
 
 import com.google.protobuf.ByteString;
 import io.tern.node.api.Failures;
-import io.tern.support.Backoff;
 import io.tern.node.outbound.Quotes;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.proto.timers.Delivery;
@@ -11,6 +10,7 @@ import io.tern.protocols.TernException;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
+import io.tern.support.Backoff;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,13 +1,13 @@
 package io.tern.node.timers;
 
 import io.tern.disk.ServiceRows;
-import io.tern.support.Backoff;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.TimedWork;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerKeys.Lane;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.state.Bytes;
+import io.tern.support.Backoff;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
