@@ -171,7 +171,10 @@ class FirehoseOperationTest {
                 cluster.endpoints().getFirst(),
                 AwsClients.key(ClosedRun.OWNER))) {
       String arn = "arn:aws:firehose:us-east-1:000000000000:deliverystream/later";
-      String topic = bert.createTopic(r -> r.name("news")).topicArn();
+      Map<String, String> feedback =
+          Map.of(
+              "FirehoseSuccessFeedbackRoleArn", ROLE, "FirehoseSuccessFeedbackSampleRate", "100");
+      String topic = root.createTopic(r -> r.name("news").attributes(feedback)).topicArn();
       BiConsumer<SnsClient, String> subscribe =
           (sns, endpoint) ->
               sns.subscribe(r ->
@@ -192,6 +195,10 @@ class FirehoseOperationTest {
       assertThat(owner.create("later", toEndpoint(collector.url("/"), "k"))).isEqualTo(arn);
 
       await().atMost(WITHIN).until(() -> collector.records().equals(List.of("tea\n")));
+      await()
+          .atMost(WITHIN)
+          .untilAsserted(
+              () -> assertThat(cluster.node(0).log()).content().containsPattern("later.*SUCCESS"));
     }
   }
 
