@@ -92,11 +92,11 @@ final class PlanDraft {
     if (subscription.protocol().startsWith("email")) {
       note(
           subscription.target()
-              + " gets nothing before it has confirmed the email that it is sent");
+              + " gets nothing before it has confirmed its subscription; a new one is sent an email for that");
     } else if (subscription.protocol().startsWith("http")) {
       note(
           subscription.target()
-              + " gets nothing before it has visited the SubscribeURL that it is sent; nodes reach"
+              + " gets nothing before it has confirmed its subscription; a new one is sent a SubscribeURL, and nodes reach"
               + " private addresses only with --delivery-allow");
     }
   }

@@ -13,7 +13,7 @@ final class MailOptions {
   @CommandLine.Option(
       names = "--smtp-host",
       defaultValue = "",
-      description = "The SMTP server for email subscriptions. Without it, email is not delivered.")
+      description = "The SMTP server for email subscriptions. Without it, emails wait.")
   private String mailHost = "";
 
   @CommandLine.Option(

@@ -88,7 +88,7 @@ class TraceRightsTest {
 
     String reason = "the delivery stream " + stream + " does not exist";
     assertThat(node.awaitOutput(node.owner, "trace " + id, reason)).doesNotContain("dropped");
-    assertThat(node.logLine("a destination is failing", "misspelt")).contains(stream);
+    assertThat(node.logLine("a destination is failing", "misspelt")).contains("cause=blocked");
     node.awaitOutput(node.owner, "topology --topic traced-lost", "delivery stream does not exist");
   }
 

@@ -360,7 +360,7 @@ public final class Egress implements AutoCloseable {
               } else if (routes.size() > 1 && !running.answer().isDone()) {
                 connect(through, request, routes.subList(1, routes.size()), running);
               } else {
-                running.end(Unanswered.notSent(route.failure(connected.cause())));
+                running.end(route.failure(connected.cause()));
               }
             });
   }

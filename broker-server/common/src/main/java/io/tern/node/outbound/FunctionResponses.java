@@ -51,7 +51,7 @@ public final class FunctionResponses {
       case Unanswered(String reason, Unanswered.Kind kind) ->
           switch (kind) {
             case NO_ROOM -> new Failed(Cause.NO_ROOM, 0, "", reason);
-            case NOT_SENT -> new Failed(Cause.UNAVAILABLE, 0, "", reason);
+            case NOT_SENT, NO_PROXY -> new Failed(Cause.UNAVAILABLE, 0, "", reason);
             case BROKEN -> new Failed(Cause.FUNCTION_ERROR, 0, UNHANDLED, reason);
             case LATE -> new Failed(Cause.TIMEOUT, 0, UNHANDLED, reason);
             case TOO_LARGE -> new Failed(Cause.RESPONSE_TOO_LARGE, 0, UNHANDLED, reason);

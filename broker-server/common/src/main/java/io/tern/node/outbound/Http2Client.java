@@ -157,7 +157,7 @@ public final class Http2Client implements AutoCloseable {
       open(address, routes.subList(1, routes.size()));
     } else if (connections.isEmpty()) {
       isOpening = false;
-      Answer none = Unanswered.notSent(routes.getFirst().failure(rootCause(failure)));
+      Answer none = routes.getFirst().failure(rootCause(failure));
       while (!waiting.isEmpty()) {
         waiting.removeFirst().running.end(none);
       }
@@ -280,7 +280,7 @@ public final class Http2Client implements AutoCloseable {
     private void refused(Call call, Throwable failure) {
       retire();
       if (call.resends == 0) {
-        call.running.end(Unanswered.notSent(call.routes.getFirst().failure(failure)));
+        call.running.end(call.routes.getFirst().failure(failure));
       } else {
         call.resend();
       }

@@ -76,9 +76,11 @@ public final class WebExchange {
 
   /** No answer that can be used. */
   public record Unanswered(String reason, Kind kind) implements Answer {
-    /** What went wrong. Except in the first case, the request may have been received. */
+    /** What went wrong. Except in the first two cases, the request may have been received. */
     public enum Kind {
       NOT_SENT,
+      /** The forward proxy cannot be reached, or refuses this node's credentials. */
+      NO_PROXY,
       BROKEN,
       LATE,
       TOO_LARGE,
@@ -103,7 +105,10 @@ public final class WebExchange {
           new Outcome.Retry(status, answeredWith(status, text));
       case Answered(int status, String text, _, _) ->
           new Outcome.Refused(status, answeredWith(status, text));
-      case Unanswered(String reason, _) -> new Outcome.Retry(0, reason);
+      case Unanswered(String reason, Unanswered.Kind kind) ->
+          kind == Unanswered.Kind.NO_PROXY
+              ? new Outcome.Blocked(0, reason)
+              : new Outcome.Retry(0, reason);
       case Forbidden(String reason) -> new Outcome.Forbidden(reason);
     };
   }

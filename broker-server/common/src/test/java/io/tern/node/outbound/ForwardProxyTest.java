@@ -108,16 +108,19 @@ class ForwardProxyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void itsRefusalIsNoAnswerOfTheReceiver(boolean isSecure) throws Exception {
+  void itsRefusalAndItsOutageAreThisNodesFailure(boolean isSecure) throws Exception {
     TunnelProxy proxy = kept(new TunnelProxy("a:b"));
     Egress egress = egress(LOOPBACK, config(proxy, "Basic d3Jvbmc=", List.of(), List.of()));
 
     Outcome outcome = post(egress, receiver(isSecure), false);
 
-    assertThat(outcome).isInstanceOf(Outcome.Retry.class);
+    assertThat(outcome).isInstanceOf(Outcome.Blocked.class);
     assertThat(outcome.toString())
         .contains("no connection through the proxy", "407")
         .doesNotContain("d3Jvbmc");
+
+    proxy.close();
+    assertThat(post(egress, receiver(isSecure), false)).isInstanceOf(Outcome.Blocked.class);
   }
 
   @Test

@@ -137,7 +137,7 @@ final class HttpEndpoint implements Endpoint {
 
   private static String code(Unanswered.Kind kind) {
     return switch (kind) {
-      case NOT_SENT -> "HttpEndpoint.ConnectionFailed";
+      case NOT_SENT, NO_PROXY -> "HttpEndpoint.ConnectionFailed";
       case BROKEN, NO_ROOM -> "HttpEndpoint.ConnectionReset";
       case LATE -> "HttpEndpoint.RequestTimeout";
       case TOO_LARGE -> "HttpEndpoint.ResponseTooLarge";

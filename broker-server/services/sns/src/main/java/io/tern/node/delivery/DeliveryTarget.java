@@ -116,6 +116,11 @@ record DeliveryTarget(
    * @param jitter by chance, from 0 to 1
    */
   OptionalLong retryMillis(Outcome outcome, int attempt, long ageMillis, double jitter) {
+    if (outcome instanceof Outcome.Blocked) {
+      // This node is at fault, so only the retention period ends the wait.
+      int retry = Math.max(1, Math.min(attempt, retries.retries()));
+      return OptionalLong.of(retries.delayMillis(retry, jitter).orElse(0));
+    }
     boolean isYoung =
         protocol.endpointClass() == EndpointClass.CUSTOMER_MANAGED
             && ageMillis < retries.shortestMillis();

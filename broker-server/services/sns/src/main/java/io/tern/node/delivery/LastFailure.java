@@ -33,9 +33,11 @@ final class LastFailure {
                   option.isEmpty()
                       ? kind(
                           status,
-                          protocol == Protocol.FIREHOSE
-                              ? unsent
-                              : "this node's credentials were refused")
+                          switch (protocol) {
+                            case FIREHOSE -> unsent;
+                            case HTTP, HTTPS -> "the forward proxy is down or refuses this node";
+                            default -> "this node's credentials were refused, or its proxy is down";
+                          })
                       : "the node has no " + option,
                   reason,
                   clock);

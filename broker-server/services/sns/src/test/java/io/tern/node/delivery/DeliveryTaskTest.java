@@ -119,6 +119,21 @@ class DeliveryTaskTest {
   }
 
   @Test
+  void aFailureOfThisNodeOutlastsTheRetries() {
+    String noRetries =
+        "{\"healthyRetryPolicy\":{\"minDelayTarget\":1,\"maxDelayTarget\":1,\"numRetries\":0}}";
+    SubscriptionDefinition subscription =
+        topic.subscribe("http", "http://a.example/", Map.of("DeliveryPolicy", noRetries));
+    Outcome blocked = new Outcome.Blocked(0, "no connection through the proxy");
+    topic.lead(answering(attempt -> attempt == 1 ? blocked : FINE), topic.known());
+
+    topic.publish("hello");
+
+    await().until(() -> topic.isEmpty(subscription));
+    assertThat(sent).hasSize(2);
+  }
+
+  @Test
   void whatIsExhaustedGoesToTheDeadLetterQueue() {
     SubscriptionDefinition subscription =
         topic.subscribe(

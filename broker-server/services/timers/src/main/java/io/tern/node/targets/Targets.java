@@ -223,6 +223,14 @@ public final class Targets implements AutoCloseable {
             : outcome);
   }
 
+  private static String errorCode(Outcome outcome) {
+    return switch (outcome.status()) {
+      case 401, 403 -> TargetFailure.NO_PERMISSIONS;
+      case 404 -> TargetFailure.NO_RESOURCE;
+      default -> TargetFailure.FROM_TARGET;
+    };
+  }
+
   private static Result result(Delivery delivery, Outcome outcome) {
     return switch (outcome) {
       case Outcome.Delivered _ -> new Sent();
@@ -230,18 +238,10 @@ public final class Targets implements AutoCloseable {
       case Outcome.Blocked blocked ->
           TargetFailure.leftMillis(delivery) > 0
               ? new Waiting(Quotes.removed(quoted(blocked.reason())))
-              : failed(TargetFailure.NO_PERMISSIONS, quoted(blocked.reason()), false);
+              : failed(errorCode(blocked), quoted(blocked.reason()), false);
       case Outcome.Undeliverable nobody ->
           failed(TargetFailure.NO_RESOURCE, nobody.reason(), false);
-      case Outcome.Refused refused ->
-          failed(
-              switch (refused.status()) {
-                case 403 -> TargetFailure.NO_PERMISSIONS;
-                case 404 -> TargetFailure.NO_RESOURCE;
-                default -> TargetFailure.FROM_TARGET;
-              },
-              quoted(refused.reason()),
-              false);
+      case Outcome.Refused refused -> failed(errorCode(refused), quoted(refused.reason()), false);
       case Outcome.Forbidden forbidden ->
           failed(TargetFailure.NO_PERMISSIONS, forbidden.reason(), false);
     };
