@@ -214,7 +214,7 @@ public final class Targets implements AutoCloseable {
     return new Sent();
   }
 
-  private Result invoke(Delivery delivery, String arn) {
+  private Result invoke(Delivery delivery, String arn) throws IOException {
     Outcome outcome = functions().send(arn, body(delivery), delivery.getTraceHeader()).join();
     return result(
         delivery,
