@@ -8,10 +8,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.AwsClients;
 import io.tern.chaos.ClusterSpec;
+import io.tern.chaos.NodeProcess;
+import io.tern.commandline.Tern;
 import io.tern.events.EventClients;
 import io.tern.functions.Lambda;
 import io.tern.recording.MailRelay;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +39,7 @@ final class EverySender implements AutoCloseable {
   private final CloudWatchClient watch;
   private final KinesisClient kinesis;
   private final Lambda lambda;
+  private final List<String> omittedFlags = new ArrayList<>();
 
   EverySender(ClusterSpec spec, DownstreamServer targets, MailRelay relay) {
     this.targets = targets;
@@ -91,6 +95,29 @@ final class EverySender implements AutoCloseable {
   /** Sends a push that the gateway accepts to a device of that application. */
   void pushTo(String application) {
     site.sns().publish(r -> r.targetArn(device(application(application), "live")).message("m"));
+  }
+
+  /** Needs {@code --test-mode}. */
+  void advanceAMinute() {
+    Tern.execute("test", "advance", "1m", "--url=" + site.cluster.endpoints().getFirst()).done();
+  }
+
+  /** Restarts the node with all of its first options but these. */
+  void restartWithout(List<String> options) {
+    NodeProcess node = site.cluster.node(0);
+    var _ = node.stop();
+    node.reconfigure(flags -> {
+      List<String> all = new ArrayList<>(flags);
+      all.addAll(omittedFlags);
+      omittedFlags.clear();
+      all.stream()
+          .filter(flag -> options.contains(flag.split("=", -1)[0]))
+          .forEach(omittedFlags::add);
+      all.removeAll(omittedFlags);
+      return all;
+    });
+    node.start();
+    node.awaitReady();
   }
 
   @Override
