@@ -88,10 +88,9 @@ public final class ClusterTrust extends X509ExtendedTrustManager {
   public static List<X509Certificate> read(Path file) {
     List<X509Certificate> found = new ArrayList<>();
     try (InputStream in = Files.newInputStream(file)) {
-      // PEM is ASCII, and UTF-16 only puts zeros between its letters.
       String text =
           new String(in.readNBytes(ClientLimits.AUTHORITIES_BYTES), StandardCharsets.ISO_8859_1);
-      Matcher block = BLOCK.matcher(text.replaceAll("\\x00|\\\\[rn]", ""));
+      Matcher block = BLOCK.matcher(text.replaceAll("\\\\[rn]", ""));
       while (block.find()) {
         byte[] content = Base64.getMimeDecoder().decode(block.group(1));
         found.add(
@@ -106,7 +105,7 @@ public final class ClusterTrust extends X509ExtendedTrustManager {
     }
     if (found.isEmpty()) {
       throw new IllegalArgumentException(
-          file + " is not PEM: it has no line -----BEGIN CERTIFICATE-----");
+          file + " is not PEM: it must be UTF-8 text with a line -----BEGIN CERTIFICATE-----");
     }
     return found;
   }

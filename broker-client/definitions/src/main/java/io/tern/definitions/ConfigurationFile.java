@@ -3,7 +3,6 @@ package io.tern.definitions;
 import io.tern.support.CommandFailure;
 import io.tern.support.Exit;
 import io.tern.support.Printable;
-import io.tern.support.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +69,7 @@ public final class ConfigurationFile {
     }
     Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file);
     // One of the parsers knows no other ends of lines.
-    String text = TextFile.read(file).replaceAll("\\r\\n?", "\n");
+    String text = YamlDocument.text(file).replaceAll("\\r\\n?", "\n");
     return naming(file.toString(), () -> parse(text, folder, options))
         .orElseThrow(() ->
             CommandFailure.refused(

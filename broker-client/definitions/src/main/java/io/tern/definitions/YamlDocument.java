@@ -1,6 +1,13 @@
 package io.tern.definitions;
 
 import io.tern.definitions.Element.Content;
+import io.tern.support.CommandFailure;
+import io.tern.support.TextFile;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -17,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
@@ -72,6 +80,19 @@ public final class YamlDocument {
         top == null
             ? new Element("the file", "line 1", new Element.Absent())
             : element("the file", top, top);
+  }
+
+  /**
+   * The text of a file, in one of the encodings that YAML allows.
+   *
+   * @throws CommandFailure when it is in another encoding
+   */
+  public static String text(Path file) throws IOException {
+    try (Reader reader = new YamlUnicodeReader(Files.newInputStream(file))) {
+      return reader.readAllAsString();
+    } catch (CharacterCodingException _) {
+      throw CommandFailure.refused(file + " " + TextFile.MUST_BE_UTF_8);
+    }
   }
 
   /**
@@ -169,7 +190,9 @@ public final class YamlDocument {
       long line =
           1 + lines.codePoints().limit(mistake.getPosition()).filter(c -> c == '\n').count();
       throw new IllegalArgumentException(
-          "line %d: the character U+%04X is not allowed".formatted(line, mistake.getCodePoint()),
+          "line %d: the character U+%04X is not allowed".formatted(line, mistake.getCodePoint())
+              // UTF-16 without a byte order mark is read as UTF-8 that is full of zeros.
+              + (mistake.getCodePoint() == 0 ? "; the file " + TextFile.MUST_BE_UTF_8 : ""),
           mistake);
     } catch (MarkedYamlEngineException mistake) {
       throw new IllegalArgumentException(

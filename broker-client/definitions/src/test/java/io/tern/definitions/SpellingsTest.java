@@ -158,10 +158,11 @@ class SpellingsTest {
 
   @ParameterizedTest
   @MethodSource("files")
-  void anotherEncodingIsRefusedWithItsLine(String text) {
-    long line = text.substring(0, text.indexOf('\u00f6')).lines().count();
+  void anotherEncodingIsRefusedByName(String text) {
     assertThatThrownBy(() -> plan(text.getBytes(ISO_8859_1)))
-        .hasMessageContaining("is not text in UTF-8 (line " + line + ")");
+        .hasMessageContaining(folder.resolve("file") + " must be UTF-8");
+    assertThatThrownBy(() -> plan(text.getBytes(UTF_16LE)))
+        .hasMessageContainingAll(folder.resolve("file").toString(), "must be UTF-8");
   }
 
   @ParameterizedTest

@@ -170,7 +170,7 @@ public final class OptionSources implements CommandLine.IDefaultValueProvider, O
     } catch (NoSuchFileException missing) {
       reason = "there is no such file";
     } catch (CharacterCodingException other) {
-      reason = "it is not UTF-8 text";
+      reason = "it " + TextFile.MUST_BE_UTF_8;
     } catch (IOException unreadable) {
       reason = "it cannot be read (" + unreadable.getClass().getSimpleName() + ")";
     }

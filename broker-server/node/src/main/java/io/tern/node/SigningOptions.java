@@ -61,7 +61,8 @@ final class SigningOptions {
       throw new IllegalArgumentException(option + ": there is no file " + file, missing);
     } catch (CharacterCodingException binary) {
       throw new IllegalArgumentException(
-          option + ": " + file + " is not a PEM text file; convert it with openssl", binary);
+          option + ": " + file + " must be PEM, saved as UTF-8 text; openssl converts binary forms",
+          binary);
     } catch (IOException unreadable) {
       throw new IllegalArgumentException(
           option + ": " + file + " cannot be read (" + unreadable + ")", unreadable);

@@ -12,7 +12,6 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,21 +169,22 @@ class StartMistakesTest {
         "account=12\nport=",
       })
   void aFileIsReadAsPeopleSaveIt(String text) throws IOException {
-    Map<String, Charset> encodings =
-        Map.of(
-            "", StandardCharsets.UTF_8,
-            "\uFEFF", StandardCharsets.UTF_8,
-            "\uFEFF ", StandardCharsets.UTF_16LE);
-    for (Map.Entry<String, Charset> encoding : encodings.entrySet()) {
+    for (String mark : List.of("", "\uFEFF")) {
       for (String end : List.of("\n", "\r\n", "\r")) {
-        String spelling = encoding.getKey().strip() + text.replace("\n", end) + end;
-        Path file =
-            Files.write(folder.resolve("tern.properties"), spelling.getBytes(encoding.getValue()));
+        String spelling = mark + text.replace("\n", end) + end;
+        Path file = Files.writeString(folder.resolve("tern.properties"), spelling);
         assertThat(start(Map.of("TERN_CONFIG", file.toString())).line())
-            .as(encoding + spelling)
+            .as(spelling)
             .startsWith("tern: --account is '12'; it must have 12 digits");
       }
     }
+  }
+
+  @Test
+  void aFileInAnotherEncodingIsRefusedByName() throws IOException {
+    Path file = Files.writeString(folder.resolve("c"), "port=1\n", StandardCharsets.UTF_16);
+    assertThat(start(Map.of("TERN_CONFIG", file.toString())).line())
+        .contains(file.toString(), "must be UTF-8");
   }
 
   @Test

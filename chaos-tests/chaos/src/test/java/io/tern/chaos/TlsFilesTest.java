@@ -32,9 +32,12 @@ class TlsFilesTest {
     files.openssl("pkey -traditional -in node.key -out old.key");
     assertThat(files.text("old.key")).contains("BEGIN " + label + " PRIVATE KEY");
     String all = files.text("ca.crt") + files.text("old.key") + files.text("node.crt");
-    Files.writeString(files.file("all"), all.replace("\n", " \r\n"), StandardCharsets.UTF_16);
+    Files.writeString(files.file("all"), "\uFEFF" + all.replace("\n", " \r\n"));
     assertThat(read(folder, "all", "all", "ca.crt").end()).isEqualTo(end);
     assertThat(ClusterTrust.read(files.file("all"))).hasSize(2);
+    Files.writeString(files.file("all"), all, StandardCharsets.UTF_16);
+    assertThatThrownBy(() -> read(folder, "all", "all", "ca.crt")).hasMessageContaining("UTF-8");
+    assertThatThrownBy(() -> ClusterTrust.read(files.file("all"))).hasMessageContaining("UTF-8");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.rpc.UnattendedOption;
+import io.tern.definitions.YamlDocument;
 import io.tern.proto.access.AccessChange;
 import io.tern.proto.access.AccessKind;
 import io.tern.proto.access.ApplyAccessRequest;
@@ -11,7 +12,6 @@ import io.tern.proto.access.ApplyAccessResult;
 import io.tern.proto.access.Declaration;
 import io.tern.support.CommandFailure;
 import io.tern.support.Printable;
-import io.tern.support.TextFile;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
@@ -88,7 +88,7 @@ public final class ApplyAccess implements Callable<Integer> {
     Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file);
     Declaration declared;
     try {
-      declared = AccessFile.read(TextFile.read(file), folder, System.getenv());
+      declared = AccessFile.read(YamlDocument.text(file), folder, System.getenv());
     } catch (IllegalArgumentException mistake) {
       throw CommandFailure.refused(file + ": " + mistake.getMessage());
     }

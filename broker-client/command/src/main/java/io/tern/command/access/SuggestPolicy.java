@@ -6,6 +6,10 @@ import io.tern.support.CommandFailure;
 import io.tern.support.TextFile;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,14 +57,14 @@ public final class SuggestPolicy implements Callable<Integer> {
   public Integer call() throws IOException {
     MissingPermissions missing = new MissingPermissions(user);
     if (logs.isEmpty()) {
-      read(TextFile.lines(System.in), missing);
+      read("the standard input", System.in, missing);
     }
     for (Path log : logs) {
       if (!Files.isReadable(log) || Files.isDirectory(log)) {
         throw CommandFailure.refused("the file " + log + " cannot be read");
       }
-      try (BufferedReader lines = TextFile.lines(Files.newInputStream(log))) {
-        read(lines, missing);
+      try (InputStream bytes = Files.newInputStream(log)) {
+        read(log.toString(), bytes, missing);
       }
     }
     Map<String, Object> policies =
@@ -76,9 +80,16 @@ public final class SuggestPolicy implements Callable<Integer> {
     return 0;
   }
 
-  private static void read(BufferedReader lines, MissingPermissions missing) throws IOException {
-    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      missing.read(line);
+  private static void read(String name, InputStream log, MissingPermissions missing)
+      throws IOException {
+    BufferedReader lines =
+        new BufferedReader(new InputStreamReader(log, StandardCharsets.UTF_8.newDecoder()));
+    try {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        missing.read(line);
+      }
+    } catch (CharacterCodingException _) {
+      throw CommandFailure.refused(name + " " + TextFile.MUST_BE_UTF_8);
     }
   }
 }

@@ -4,7 +4,6 @@ import io.tern.support.CommandFailure;
 import io.tern.support.TextFile;
 import io.tern.support.rpc.RpcLimits;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -25,10 +24,6 @@ public final class BodyFile {
       throw CommandFailure.refused(
           file + " is larger than a message may be, " + RpcLimits.BODY_BYTES + " bytes");
     }
-    try {
-      return TextFile.decode(Files.readAllBytes(file));
-    } catch (CharacterCodingException e) {
-      throw CommandFailure.refused(file + " is not text in UTF-8, as a message must be");
-    }
+    return TextFile.read(file);
   }
 }

@@ -44,8 +44,6 @@ class BodyFileTest {
       String wanted = text.replace("\n", end);
       assertThat(read(wanted, StandardCharsets.UTF_8)).isEqualTo(wanted);
       assertThat(read(MARK + wanted, StandardCharsets.UTF_8)).isEqualTo(wanted);
-      assertThat(read(MARK + wanted, StandardCharsets.UTF_16LE)).isEqualTo(wanted);
-      assertThat(read(MARK + wanted, StandardCharsets.UTF_16BE)).isEqualTo(wanted);
     }
   }
 
@@ -53,7 +51,9 @@ class BodyFileTest {
   void whatIsNoTextIsRefusedByName() {
     assertThatThrownBy(() -> read("K\u00F6ln", StandardCharsets.ISO_8859_1))
         .isInstanceOf(CommandFailure.class)
-        .hasMessageContaining("body.txt is not text in UTF-8");
+        .hasMessageContaining("body.txt must be UTF-8");
+    assertThatThrownBy(() -> read("tea", StandardCharsets.UTF_16))
+        .hasMessageContaining("body.txt must be UTF-8");
     assertThatThrownBy(() -> BodyFile.read(folder)).hasMessageContaining("there is no file");
     assertThatThrownBy(() -> read("x".repeat(RpcLimits.BODY_BYTES + 1), StandardCharsets.UTF_8))
         .hasMessageContaining("larger than a message may be");

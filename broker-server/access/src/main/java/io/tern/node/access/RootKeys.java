@@ -101,7 +101,8 @@ public final class RootKeys {
       secret = TextFile.decode(Files.readAllBytes(file)).strip();
     } catch (CharacterCodingException noText) {
       throw new IOException(
-          "the file " + file + " with the secret of the root key is not UTF-8 text", noText);
+          "the file " + file + " with the secret of the root key " + TextFile.MUST_BE_UTF_8,
+          noText);
     }
     if (secret.isEmpty()) {
       throw new IOException("the file " + file + " with the secret of the root key is empty");

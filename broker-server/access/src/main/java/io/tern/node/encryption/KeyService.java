@@ -213,7 +213,7 @@ final class KeyService {
     try {
       return TrustedCertificates.context(file).getSocketFactory();
     } catch (IOException unusable) {
-      throw new IOException(option + "-ca: no certificates can be read from " + file, unusable);
+      throw new IOException(option + "-ca: " + TrustedCertificates.problem(file), unusable);
     }
   }
 }

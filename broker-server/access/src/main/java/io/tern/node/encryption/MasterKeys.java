@@ -171,7 +171,6 @@ public final class MasterKeys {
                         + MasterKeyText.FORM)));
   }
 
-  /** A small file, however it was saved. */
   static String text(Path file) throws IOException {
     String reason;
     try (InputStream in = Files.newInputStream(file)) {
@@ -183,7 +182,7 @@ public final class MasterKeys {
     } catch (NoSuchFileException missing) {
       reason = "does not exist";
     } catch (CharacterCodingException binary) {
-      reason = "is not a text file; keys must be base64-encoded";
+      reason = "must be UTF-8 text, with keys encoded in base64";
     } catch (IOException unreadable) {
       reason = Files.isDirectory(file) ? "is a directory" : "cannot be read by this user";
     }

@@ -261,7 +261,9 @@ class ClosedClusterTest {
             access.clock());
     Files.writeString(file, "");
     roots.refresh();
-    Files.writeString(file, "two\r\n", StandardCharsets.UTF_16);
+    Files.writeString(file, "other", StandardCharsets.UTF_16);
+    roots.refresh();
+    Files.writeString(file, "two\r\n");
     roots.refresh();
     assertThat(roots.find("OWNER")).extracting(KnownKey::secret).containsExactly("two", "one");
     long changes = roots.changes();

@@ -8,7 +8,6 @@ import io.tern.node.config.MasterKeyConfig;
 import io.tern.node.config.WallClock;
 import io.tern.state.Bytes;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -45,11 +44,10 @@ class MasterKeysTest {
     server.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void theFirstLineWrapsAndAllOpen(Charset charset) throws IOException {
+  @Test
+  void theFirstLineWrapsAndAllOpen() throws IOException {
     Bytes stored = founded(named(KEY, 0)).bytes();
-    MasterKeys both = ofFile(("\uFEFF# new\r\n " + OTHER + " \r\n\r\n" + KEY).getBytes(charset));
+    MasterKeys both = ofFile(("\uFEFF# new\r\n " + OTHER + " \r\n\r\n" + KEY).getBytes(UTF_8));
     assertThat(DecryptedKeyring.of(stored, both).version()).isOne();
     assertThat(founded(both).masterKey()).isEqualTo(founded(named(OTHER, 0)).masterKey());
   }
@@ -58,7 +56,7 @@ class MasterKeysTest {
   void mistakesAreNamedWithoutTheKey() throws IOException {
     MasterKeys running = ofFile(KEY.getBytes(UTF_8));
     assertThatThrownBy(() -> ofFile(new byte[0])).hasMessageContaining("has no master key");
-    assertThatThrownBy(() -> ofFile(new byte[] {-1, 0})).hasMessageContaining("is not a text file");
+    assertThatThrownBy(() -> ofFile(new byte[] {-1, 0})).hasMessageContaining("must be UTF-8");
     assertThatThrownBy(() -> ofFile((OTHER + "\nAAAA").getBytes(UTF_8)))
         .hasMessageStartingWith("line 2")
         .hasMessageNotContaining("AAAA");

@@ -103,7 +103,8 @@ final class ManifestFile {
           .ifPresent(line -> manifest.setClusterId(line.substring(CLUSTER.length())));
       return manifest.setTiered(text.lines().anyMatch(TIERED::equals)).build();
     } catch (CharacterCodingException noText) {
-      throw damaged(file);
+      throw CommandFailure.refused(
+          file + " is damaged or in another encoding: it must be UTF-8 text");
     } catch (NoSuchFileException missing) {
       throw new CommandFailure(
           Exit.FAILED, file + " is missing: there is no backup, or it was not completed", missing);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tern.proto.cluster.BackupManifest;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,13 +29,13 @@ class ManifestFileTest {
     for (String form : List.of(text, text.strip(), text + "\n\n")) {
       for (String end : List.of("\n", "\r\n")) {
         String spelling = form.replace("\n", end);
-        assertSame(spelling, StandardCharsets.UTF_8, place);
-        for (Charset each :
-            List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-          assertSame(MARK + spelling, each, place);
-        }
+        assertSame(spelling, place);
+        assertSame(MARK + spelling, place);
       }
     }
+    Files.writeString(file, text, StandardCharsets.UTF_16);
+    assertThatThrownBy(() -> ManifestFile.read(place))
+        .hasMessageContainingAll(file.toString(), "must be UTF-8");
   }
 
   @Test
@@ -74,8 +73,8 @@ class ManifestFileTest {
     assertThat(ManifestFile.read(place)).isEqualTo(manifest.build());
   }
 
-  private void assertSame(String text, Charset charset, BackupStore place) throws IOException {
-    Files.write(folder.resolve(ManifestFile.NAME), text.getBytes(charset));
-    assertThat(ManifestFile.read(place)).as(charset + " " + text).isEqualTo(MANIFEST);
+  private void assertSame(String text, BackupStore place) throws IOException {
+    Files.writeString(folder.resolve(ManifestFile.NAME), text);
+    assertThat(ManifestFile.read(place)).as(text).isEqualTo(MANIFEST);
   }
 }

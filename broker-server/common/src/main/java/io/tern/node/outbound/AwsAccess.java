@@ -72,13 +72,16 @@ public record AwsAccess(
   /** Null to trust only the machine's certificates. */
   public @Nullable SSLContext tls() throws IOException {
     Path trusted = authorities == null ? bundleIn(environment) : authorities;
+    if (trusted == null) {
+      return null;
+    }
     try {
-      return trusted == null ? null : TrustedCertificates.context(trusted);
+      return TrustedCertificates.context(trusted);
     } catch (IOException unusable) {
       throw new IOException(
           (authorities == null ? "AWS_CA_BUNDLE" : option + "-ca")
-              + ": no certificates can be read from "
-              + trusted,
+              + ": "
+              + TrustedCertificates.problem(trusted),
           unusable);
     }
   }

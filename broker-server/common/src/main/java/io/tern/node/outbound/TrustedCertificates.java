@@ -49,7 +49,7 @@ public final class TrustedCertificates {
       }
       return factory(all);
     } catch (GeneralSecurityException | IOException unusable) {
-      throw new IOException("--delivery-ca: no certificates can be read from " + file, unusable);
+      throw new IOException("--delivery-ca: " + problem(file), unusable);
     }
   }
 
@@ -64,7 +64,12 @@ public final class TrustedCertificates {
     }
   }
 
-  /** PEM in any encoding, or one of the binary forms. */
+  /** What a message says about a file that cannot be used. */
+  public static String problem(Path file) {
+    return "no certificates can be read from " + file + "; it must be PEM in UTF-8, or DER";
+  }
+
+  /** PEM in UTF-8, or one of the binary forms. */
   public static Collection<? extends Certificate> certificates(byte[] file)
       throws CertificateException {
     List<X509Certificate> found = List.of();

@@ -15,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -140,6 +141,9 @@ final class WebIdentityCredentials implements CredentialsSource {
     String token;
     try (InputStream in = Files.newInputStream(tokenFile)) {
       token = TextFile.decode(in.readNBytes(AccessLimits.MASTER_KEY_TEXT_BYTES)).strip();
+    } catch (CharacterCodingException noText) {
+      throw new IOException(
+          "AWS_WEB_IDENTITY_TOKEN_FILE: " + tokenFile + " " + TextFile.MUST_BE_UTF_8, noText);
     } catch (IOException unreadable) {
       throw new IOException(
           "AWS_WEB_IDENTITY_TOKEN_FILE: " + tokenFile + " cannot be read", unreadable);

@@ -30,7 +30,7 @@ public record PemFile(String option, Path path) {
     } catch (NoSuchFileException _) {
       throw wrong("does not exist");
     } catch (CharacterCodingException _) {
-      throw wrong("is not a text file");
+      throw wrong("must be PEM, saved as UTF-8 text");
     } catch (IOException _) {
       throw wrong(Files.isDirectory(path) ? "is a directory" : "cannot be read");
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +11,6 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
@@ -20,13 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The file of --delivery-ca, as programs and people save it. */
 class TrustedCertificatesTest {
-  private static final Map<String, Charset> ENCODINGS =
-      Map.of(
-          "", StandardCharsets.UTF_8,
-          "\uFEFF", StandardCharsets.UTF_8,
-          "\uFEFF ", StandardCharsets.UTF_16LE,
-          "\uFEFF  ", StandardCharsets.UTF_16BE);
-
   @TempDir private Path folder = Path.of("");
 
   @Test
@@ -44,10 +35,10 @@ class TrustedCertificatesTest {
             (first + second).strip(),
             (first + second).replace("\n", "\\n"))) {
       for (String end : List.of("\n", "\r\n", "\r")) {
-        for (Map.Entry<String, Charset> encoding : ENCODINGS.entrySet()) {
-          String spelling = encoding.getKey().strip() + text.replace("\n", end);
-          assertThat(names(spelling.getBytes(encoding.getValue())))
-              .as(encoding + spelling)
+        for (String mark : List.of("", "\uFEFF")) {
+          String spelling = mark + text.replace("\n", end);
+          assertThat(names(spelling.getBytes(StandardCharsets.UTF_8)))
+              .as(spelling)
               .containsExactly("CN=one.example", "CN=two.example");
         }
       }
@@ -74,6 +65,14 @@ class TrustedCertificatesTest {
           .isInstanceOf(IOException.class)
           .hasMessageContaining(file.toString());
     }
+  }
+
+  @Test
+  void anotherEncodingIsRefusedByName() throws Exception {
+    String text = Files.readString(TestCertificate.make(folder, "one.example").pem());
+    Path file = Files.writeString(folder.resolve("ca.pem"), text, StandardCharsets.UTF_16);
+    assertThatThrownBy(() -> TrustedCertificates.with(file))
+        .hasMessageContaining(file + "; it must be PEM in UTF-8");
   }
 
   private static Stream<String> names(byte[] file) throws Exception {
