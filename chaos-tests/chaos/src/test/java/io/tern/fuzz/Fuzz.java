@@ -60,7 +60,7 @@ public final class Fuzz {
     IMPORTS(ImportInput::read),
     REPLIES(input -> ImportInput.readReply(text(input))),
     RECORDS(RecordInput::read),
-    LISTINGS(input -> BucketListing.parse(text(input), "tern/")),
+    LISTINGS(input -> BucketListing.parse(input, "tern/")),
     EVENTS(Fuzz::events),
     ARCHIVE(LogObjectFile::decode),
     ACCESS(input -> AccessInput.read(text(input)));

@@ -73,7 +73,9 @@ class BucketBackupStoreTest {
   @CsvSource({"AccessDenied, 200", "AccessDenied, 403", "InvalidObjectState, 200"})
   void anUnreadableManifestOfASetIsNotAMissingOne(String code, int listing) throws IOException {
     answers.add(new Answer(403, "<Error><Code>" + code + "</Code></Error>"));
-    answers.add(new Answer(listing, "<Key>monday/a/tern-backup.txt/0</Key></ListBucketResult>"));
+    answers.add(
+        new Answer(
+            listing, "<ListBucketResult><Key>monday/a/tern-backup.txt/0</Key></ListBucketResult>"));
     assertThatThrownBy(new BackupSet.Member("a", place().child("a"))::usableManifest)
         .hasMessageContaining(listing == 200 ? code : "403");
   }

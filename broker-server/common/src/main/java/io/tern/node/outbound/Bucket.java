@@ -189,7 +189,7 @@ public final class Bucket {
             + PAGE_NAMES
             + "&prefix="
             + encoded(root + start, "");
-    return BucketListing.parse(new String(send("GET", url, Map.of(), null, 0), UTF_8), root)
+    return BucketListing.parse(send("GET", url, Map.of(), null, 0), root)
         .orElseThrow(
             () -> new BucketFailure("the answer to GET " + url + " is not a list", OK, "", true));
   }

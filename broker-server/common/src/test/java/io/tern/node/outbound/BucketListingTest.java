@@ -1,5 +1,6 @@
 package io.tern.node.outbound;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -18,8 +19,20 @@ class BucketListingTest {
         <Contents><Key>tern/a&amp;lt;b</Key></Contents><Contents><Key>other/c</Key></Contents>
         </ListBucketResult>
         """;
-    assertThat(BucketListing.parse(xml, "tern/"))
+    assertThat(BucketListing.parse(xml.getBytes(UTF_8), "tern/"))
         .contains(new BucketListing(List.of("a&lt;b"), "a+b="));
+  }
+
+  @Test
+  void aFullPageIsReadHoweverItsKeysAreEscaped() {
+    String xml =
+        "<?xml version='1.0'?><ListBucketResult xmlns='http://s3.amazonaws.com/doc/2006-03-01/'>"
+            + ("<Contents><Key>&#x9;&#246;" + "&amp;".repeat(200) + "</Key></Contents>")
+                .repeat(1_000)
+            + "</ListBucketResult>";
+    assertThat(BucketListing.parse(xml.getBytes(UTF_8), "").orElseThrow().names())
+        .hasSize(1_000)
+        .containsOnly("\t\u00f6" + "&".repeat(200));
   }
 
   @ParameterizedTest
@@ -28,9 +41,10 @@ class BucketListingTest {
         "",
         "<html>Please sign in</html>",
         "<ListBucketResult><Contents><Key>a</Key>",
+        "<!DOCTYPE a [<!ENTITY b 'c'>]><ListBucketResult><Key>&b;</Key></ListBucketResult>",
         "<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>"
       })
   void anythingElseIsRefused(String xml) {
-    assertThat(BucketListing.parse(xml, "")).isEmpty();
+    assertThat(BucketListing.parse(xml.getBytes(UTF_8), "")).isEmpty();
   }
 }
