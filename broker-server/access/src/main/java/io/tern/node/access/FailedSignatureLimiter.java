@@ -1,11 +1,11 @@
 package io.tern.node.access;
 
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.BoundedMaps;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,7 +23,7 @@ final class FailedSignatureLimiter {
   }
 
   private final WallClock clock;
-  private final Map<Trier, Count> counts = new ConcurrentHashMap<>();
+  private final Map<Trier, Count> counts = BoundedMaps.of(AccessLimits.WATCHED_CALLERS);
 
   FailedSignatureLimiter(WallClock clock) {
     this.clock = clock;
@@ -44,9 +44,6 @@ final class FailedSignatureLimiter {
 
   void note(KnownKey key, Origin origin) {
     if (key.secret().length() < AccessLimits.STRONG_SECRET_CHARACTERS) {
-      if (counts.size() >= AccessLimits.WATCHED_CALLERS) {
-        counts.clear();
-      }
       counts.merge(new Trier(key.id(), origin.address()), new Count(second(), 1), Count::and);
     }
   }

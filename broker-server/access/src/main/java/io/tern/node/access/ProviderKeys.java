@@ -1,12 +1,12 @@
 package io.tern.node.access;
 
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.BoundedMaps;
 import io.tern.node.raft.RaftFailure;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -53,7 +53,7 @@ final class ProviderKeys {
 
   private final WebIdentities.KeySource source;
   private final WallClock clock;
-  private final Map<KeyLocation, Fetch> fetches = new HashMap<>();
+  private final Map<KeyLocation, Fetch> fetches = BoundedMaps.of(AccessLimits.IDENTITY_PROVIDERS);
 
   ProviderKeys(WebIdentities.KeySource source, WallClock clock) {
     this.source = source;
@@ -92,9 +92,6 @@ final class ProviderKeys {
     Fetch last = fetches.get(location);
     if (last != null && !last.mayBeRepeated(now)) {
       return last;
-    }
-    if (fetches.size() > AccessLimits.IDENTITY_PROVIDERS) {
-      fetches.clear();
     }
     Fetch next =
         last == null

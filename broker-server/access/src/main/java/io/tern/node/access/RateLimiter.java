@@ -3,9 +3,9 @@ package io.tern.node.access;
 import com.google.protobuf.Message;
 import io.tern.node.access.PolicyHolder.Rate;
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.BoundedMaps;
 import io.tern.state.limits.AccessLimits;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
@@ -21,7 +21,7 @@ final class RateLimiter {
   private final IntSupplier nodes;
 
   /** By user and by key; only those who have a limit are here. */
-  private final Map<String, Bucket> buckets = new ConcurrentHashMap<>();
+  private final Map<String, Bucket> buckets = BoundedMaps.of(AccessLimits.ACCESS_OBJECTS);
 
   /**
    * @param nodes that share the calls
@@ -41,10 +41,6 @@ final class RateLimiter {
   }
 
   private boolean take(String who, Rate rate, Message request) {
-    if (buckets.size() > AccessLimits.ACCESS_OBJECTS) {
-      // Some are of users and keys that are gone.
-      buckets.clear();
-    }
     return buckets
         .computeIfAbsent(who, _ -> new Bucket())
         .take(

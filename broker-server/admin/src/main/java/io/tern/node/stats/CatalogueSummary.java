@@ -3,6 +3,7 @@ package io.tern.node.stats;
 import io.tern.node.api.Caller;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.memory.BoundedMaps;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
 import io.tern.node.service.Routes;
@@ -17,7 +18,6 @@ import io.tern.state.limits.StatsLimits;
 import io.tern.support.LimitTags;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,7 +55,7 @@ final class CatalogueSummary {
   private final Set<QueueName> shared = new HashSet<>();
 
   private final Map<Home, Long> topics = new HashMap<>();
-  private final LinkedHashMap<Search, List<QueueDefinition>> searches = new LinkedHashMap<>();
+  private final Map<Search, List<QueueDefinition>> searches = BoundedMaps.of(StatsLimits.SEARCHES);
   private final Map<String, QueueNameIndex> rosters = new ConcurrentHashMap<>();
   private long routeChanges = -1;
   private long changes = -1;
@@ -163,10 +163,7 @@ final class CatalogueSummary {
       if (kind != Kind.ALL) {
         found = found.stream().filter(queue -> matches(queue.name(), "", kind)).toList();
       }
-    }
-    searches.putLast(search, found);
-    if (searches.size() > StatsLimits.SEARCHES) {
-      searches.pollFirstEntry();
+      searches.put(search, found);
     }
     return found;
   }

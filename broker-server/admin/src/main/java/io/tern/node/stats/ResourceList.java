@@ -3,6 +3,7 @@ package io.tern.node.stats;
 import io.tern.node.api.Caller;
 import io.tern.node.api.Replies;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.memory.BoundedMaps;
 import io.tern.node.service.Page;
 import io.tern.node.service.Resource;
 import io.tern.node.service.ResourceType;
@@ -23,7 +24,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -36,8 +36,8 @@ final class ResourceList {
   private final StatsPorts ports;
   private final Executor thread;
 
-  /** By the ARNs that were asked for, the least recently used first. */
-  private final SequencedMap<List<String>, Survey> surveys = new LinkedHashMap<>();
+  /** By the ARNs that were asked for. */
+  private final Map<List<String>, Survey> surveys = BoundedMaps.of(StatsLimits.CONNECTOR_SURVEYS);
 
   private record Survey(
       long beganNanos,
@@ -179,10 +179,7 @@ final class ResourceList {
               survey == null || ageMillis > sharedMillis + StatsLimits.STAND_IN_MILLIS
                   ? Map.of()
                   : survey.newest().join());
-    }
-    surveys.putLast(arns, survey);
-    if (surveys.size() > StatsLimits.CONNECTOR_SURVEYS) {
-      surveys.pollFirstEntry();
+      surveys.put(arns, survey);
     }
     return survey
         .newest()

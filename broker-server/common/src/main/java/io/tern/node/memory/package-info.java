@@ -1,4 +1,4 @@
-/** Reservations of heap for the work of connectors and tables. */
+/** Reservations of heap for the work of connectors and tables, and maps of bounded size. */
 @NullMarked
 package io.tern.node.memory;
 

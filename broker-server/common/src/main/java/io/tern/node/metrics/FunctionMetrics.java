@@ -1,5 +1,6 @@
 package io.tern.node.metrics;
 
+import io.tern.node.memory.BoundedMaps;
 import io.tern.node.outbound.FunctionClient;
 import io.tern.node.outbound.FunctionResult;
 import io.tern.node.outbound.Outcome;
@@ -7,7 +8,6 @@ import io.tern.proto.metrics.SeriesKind;
 import io.tern.state.Arn;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -36,7 +36,7 @@ public final class FunctionMetrics implements FunctionClient.Listener {
   private final ResourceSamples samples;
 
   /** The ids of each function's series are hashes, which cost too much for every call. */
-  private final Map<String, List<Long>> ids = new ConcurrentHashMap<>();
+  private final Map<String, List<Long>> ids = BoundedMaps.of(CACHED_FUNCTIONS);
 
   public FunctionMetrics(ResourceSamples samples) {
     this.samples = samples;
@@ -56,9 +56,6 @@ public final class FunctionMetrics implements FunctionClient.Listener {
   }
 
   public void add(String function, Map<AwsMetric, Long> values) {
-    if (ids.size() > CACHED_FUNCTIONS) {
-      ids.clear();
-    }
     for (long id : ids.computeIfAbsent(function, FunctionMetrics::idsOf)) {
       values.forEach((metric, value) -> samples.add(metric, id, value.doubleValue()));
     }

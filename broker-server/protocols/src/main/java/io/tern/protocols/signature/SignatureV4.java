@@ -2,14 +2,13 @@ package io.tern.protocols.signature;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.tern.protocols.Memo;
 import io.tern.protocols.TernException;
 import io.tern.protocols.WireRequest;
 import io.tern.state.limits.AccessLimits;
 import java.security.MessageDigest;
 import java.util.List;
-import java.util.Map;
 import java.util.StringJoiner;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Proves what a request says about its signature. The one place where a secret key is compared with
@@ -26,7 +25,9 @@ public final class SignatureV4 {
   private static final String BODY_DIGEST = "x-amz-content-sha256";
 
   private final ScopedKeys keys = new ScopedKeys();
-  private final Map<String, HeaderNames> headers = new ConcurrentHashMap<>();
+
+  /** Only lists of proven signatures: whoever does not know a secret fills no memory. */
+  private final Memo<String, HeaderNames> headers = new Memo<>(AccessLimits.HEADER_LISTS);
 
   /**
    * Refuses a claim whose time is over or has not come, before anybody looks for its key.
@@ -46,7 +47,7 @@ public final class SignatureV4 {
    */
   public void verify(
       WireRequest request, SignatureClaim claim, String secretKey, List<String> hosts) {
-    HeaderNames known = headers.get(claim.signedHeaders());
+    HeaderNames known = headers.find(claim.signedHeaders());
     HeaderNames names = known == null ? HeaderNames.of(claim.signedHeaders()) : known;
     requireSigned(request, claim, names);
     String bodyDigest = Sha256.digest(request.body());
@@ -73,7 +74,7 @@ public final class SignatureV4 {
         if (isRight && (toldDigest.isEmpty() || toldDigest.equalsIgnoreCase(bodyDigest))) {
           keys.keep(key);
           if (known == null) {
-            keep(claim.signedHeaders(), names);
+            headers.keep(claim.signedHeaders(), names);
           }
           return;
         }
@@ -86,14 +87,6 @@ public final class SignatureV4 {
   /** Clears the derived keys. Those that are still in use are derived again. */
   public void clearKeys() {
     keys.clear();
-  }
-
-  /** Only lists of proven signatures: whoever does not know a secret fills no memory. */
-  private void keep(String text, HeaderNames names) {
-    if (headers.size() >= AccessLimits.HEADER_LISTS) {
-      headers.clear();
-    }
-    headers.put(text, names);
   }
 
   /** What is not signed could be exchanged on the way: the server, the time and the operation. */

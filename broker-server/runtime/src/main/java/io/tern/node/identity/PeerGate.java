@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.tern.node.config.NodeFolder;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.BoundedMaps;
 import io.tern.proto.peer.ClusterIdentity;
 import io.tern.proto.peer.PeerIdentity;
 import io.tern.state.limits.ClusterLimits;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ public final class PeerGate {
   /**
    * As stated by whoever answered this node last. Member lists may spell one address differently.
    */
-  private final Map<String, String> answering = new ConcurrentHashMap<>();
+  private final Map<String, String> answering = BoundedMaps.of(ClusterLimits.NODES);
 
   private final Refusals refusals;
   private final WallClock clock;
@@ -153,9 +153,6 @@ public final class PeerGate {
   private void answeredBy(PeerIdentity other) {
     if (self.getPeer().isEmpty() || other.getPeer().isEmpty()) {
       return;
-    }
-    if (answering.size() > ClusterLimits.NODES) {
-      answering.clear();
     }
     answering.put(other.getPeer(), other.getRaftAddress());
     learnDisk(other);

@@ -1,13 +1,13 @@
 package io.tern.node.identity;
 
+import io.tern.node.memory.BoundedMaps;
 import io.tern.state.limits.ClusterLimits;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerNames {
 
-  /** Two ports for each node. The name that was resolved least recently is forgotten first. */
+  /** Two ports for each node. */
   private static final int REMEMBERED = 2 * ClusterLimits.NODES;
 
   /** Asks the name server, and may block. */
@@ -30,7 +30,7 @@ public final class PeerNames {
   }
 
   private final Lookup lookup;
-  private final SequencedMap<String, List<SocketAddress>> known = new LinkedHashMap<>();
+  private final Map<String, List<SocketAddress>> known = BoundedMaps.of(REMEMBERED);
 
   public PeerNames(Lookup lookup) {
     this.lookup = lookup;
@@ -60,17 +60,6 @@ public final class PeerNames {
     follower.report();
     follower.run();
     return follower;
-  }
-
-  private synchronized @Nullable List<SocketAddress> last(String target) {
-    return known.get(target);
-  }
-
-  private synchronized void remember(String target, List<SocketAddress> addresses) {
-    known.putLast(target, addresses);
-    if (known.size() > REMEMBERED) {
-      known.pollFirstEntry();
-    }
   }
 
   /** The lookups of one channel, one at a time. */
@@ -105,7 +94,7 @@ public final class PeerNames {
       int colon = target.lastIndexOf(':');
       UnknownHostException failure = null;
       try {
-        remember(
+        known.put(
             target,
             lookup.find(target.substring(0, colon), Integer.parseInt(target.substring(colon + 1))));
       } catch (UnknownHostException unresolved) {
@@ -120,7 +109,7 @@ public final class PeerNames {
     }
 
     void report() {
-      List<SocketAddress> addresses = last(target);
+      List<SocketAddress> addresses = known.get(target);
       if (addresses != null && !addresses.equals(reported)) {
         reported = addresses;
         found.accept(addresses);

@@ -1,6 +1,7 @@
 package io.tern.node.streams;
 
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.memory.BoundedMaps;
 import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.DefinitionReader;
 import io.tern.node.shards.ShardLimits;
@@ -11,8 +12,8 @@ import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.catalogue.ServiceDefinitions;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -24,8 +25,8 @@ public final class StreamDirectory extends DefinitionReader<KinesisStream> {
   private static final String PREFIX =
       ServiceDefinitions.prefix(ShardMachine.STORAGE.number()) + StreamName.PREFIX;
 
-  /** The highest epoch of the streams that were deleted last. Guarded by itself. */
-  private final LinkedHashMap<ResourceKey, Long> deletedEpochs = new LinkedHashMap<>();
+  /** The highest epoch of the streams that were deleted last. */
+  private final Map<ResourceKey, Long> deletedEpochs = BoundedMaps.of(ShardLimits.DELETED_STREAMS);
 
   /**
    * @param barrier completes when the mirror has everything acknowledged before, or fails in time
@@ -43,20 +44,13 @@ public final class StreamDirectory extends DefinitionReader<KinesisStream> {
               .openShards().stream()
                   .mapToLong(ShardDefinition::getEpochSeconds)
                   .reduce(0, Math::max);
-      synchronized (deletedEpochs) {
-        deletedEpochs.putLast(resource.key(), epochSeconds);
-        if (deletedEpochs.size() > ShardLimits.DELETED_STREAMS) {
-          deletedEpochs.pollFirstEntry();
-        }
-      }
+      deletedEpochs.put(resource.key(), epochSeconds);
     }
   }
 
   /** From this epoch on, sequence numbers differ from those of a stream that was just deleted. */
   long unusedEpochSeconds(StreamName name) {
-    synchronized (deletedEpochs) {
-      return deletedEpochs.getOrDefault(name.key(), -1L) + 1;
-    }
+    return deletedEpochs.getOrDefault(name.key(), -1L) + 1;
   }
 
   /** The stream for reading or writing records. Only a miss waits for the mirror. */

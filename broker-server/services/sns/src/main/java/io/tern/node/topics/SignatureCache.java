@@ -2,12 +2,13 @@ package io.tern.node.topics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tern.node.memory.BoundedMaps;
 import io.tern.state.limits.Limits;
 import io.tern.topics.envelope.Signer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * The newest signatures of one key: all subscribers of a message get the same one, and it costs
@@ -17,7 +18,7 @@ final class SignatureCache implements Signer {
   private static final int DIGEST_BYTES = 16;
 
   private final Signer signer;
-  private final LinkedHashMap<String, String> signatures = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<String, String> signatures = BoundedMaps.of(Limits.REMEMBERED_SIGNATURES);
 
   SignatureCache(Signer signer) {
     this.signer = signer;
@@ -26,20 +27,13 @@ final class SignatureCache implements Signer {
   @Override
   public String sign(int version, String stringToSign) {
     String key = version + digest(stringToSign);
-    synchronized (signatures) {
-      String known = signatures.get(key);
-      if (known != null) {
-        return known;
-      }
+    // Guava's computeIfAbsent may hold the map's lock, and then only one thread would sign.
+    String signature = signatures.get(key);
+    if (signature == null) {
+      signature = signer.sign(version, stringToSign);
+      signatures.put(key, signature);
     }
-    String made = signer.sign(version, stringToSign);
-    synchronized (signatures) {
-      signatures.put(key, made);
-      if (signatures.size() > Limits.REMEMBERED_SIGNATURES) {
-        var _ = signatures.pollFirstEntry();
-      }
-    }
-    return made;
+    return signature;
   }
 
   @Override

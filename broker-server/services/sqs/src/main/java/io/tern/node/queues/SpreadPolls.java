@@ -1,6 +1,7 @@
 package io.tern.node.queues;
 
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.BoundedMaps;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.catalogue.QueueDefinition;
@@ -11,7 +12,6 @@ import io.tern.state.limits.PollLimits;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +66,7 @@ final class SpreadPolls {
   private final ScheduledExecutorService timer;
   private final PartRotation turns = new PartRotation();
   private final Map<QueueId, Waiting> waiting = new HashMap<>();
-  private final LinkedHashMap<Spread, PartChoice> choices = new LinkedHashMap<>();
+  private final Map<Spread, PartChoice> choices = BoundedMaps.of(PollLimits.SPREAD_QUEUES);
   private int parked;
 
   SpreadPolls(Leaders leaders, ScheduledExecutorService timer, WallClock clock) {
@@ -88,14 +88,8 @@ final class SpreadPolls {
   }
 
   private synchronized PartChoice choice(QueueDefinition queue) {
-    Spread spread = new Spread(queue.queue(), queue.parts());
-    PartChoice known = choices.get(spread);
-    PartChoice choice = known == null ? new PartChoice(spread.parts(), turns) : known;
-    choices.putLast(spread, choice);
-    if (choices.size() > PollLimits.SPREAD_QUEUES) {
-      choices.pollFirstEntry();
-    }
-    return choice;
+    return choices.computeIfAbsent(
+        new Spread(queue.queue(), queue.parts()), spread -> new PartChoice(spread.parts(), turns));
   }
 
   /** Ends every wait with what there is: nothing. The node is about to stop. */
