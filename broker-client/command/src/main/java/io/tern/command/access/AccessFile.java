@@ -49,7 +49,7 @@ final class AccessFile {
   static Declaration read(String text, Path folder, Map<String, String> environment)
       throws IOException {
     if (!(YamlDocument.read(text) instanceof Map<?, ?> all)
-        || !"tern".equals(String.valueOf(all.get("format")).strip())
+        || !"tern".equalsIgnoreCase(String.valueOf(all.get("format")).strip())
         || all.get("access") == null) {
       throw new IllegalArgumentException(
           "the file must contain 'format: tern' and a non-empty 'access' section");

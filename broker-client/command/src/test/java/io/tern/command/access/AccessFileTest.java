@@ -30,6 +30,11 @@ class AccessFileTest {
   }
 
   @Test
+  void theFormatHasAnyLetterCaseAsForAnImport() throws IOException {
+    assertThat(read("format: Tern\naccess: {users: {shop: {}}}").getUsersCount()).isOne();
+  }
+
+  @Test
   void aTagWithoutAValueIsEmpty() throws IOException {
     assertThat(
             read("format: tern\naccess:\n users:\n  shop:\n   tags:\n    a:\n    b: ${HOME}\n    c: !!str 1")
