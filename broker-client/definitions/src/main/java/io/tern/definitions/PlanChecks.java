@@ -85,7 +85,7 @@ final class PlanChecks {
           if (range != null && !isWithin(range, value)) {
             add(
                 setting,
-                "%s is %s, but must be from %d to %d"
+                "%s is %s, but must be a whole number from %d to %d"
                     .formatted(setting, value, range.least(), range.most()));
           }
         });
