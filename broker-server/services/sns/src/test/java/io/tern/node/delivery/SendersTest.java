@@ -30,7 +30,6 @@ class SendersTest {
   private static final String STREAM = "arn:aws:firehose:us-east-1:000000000000:deliverystream/st";
   private static final String FUNCTION = "arn:aws:lambda:eu-west-1:123456789012:function:fun";
   private static final long LIMIT_MILLIS = 60_000;
-  private static final long NEVER_MILLIS = 3_600_000;
 
   private final Vertx vertx = Vertx.vertx();
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(1);
