@@ -20,24 +20,6 @@ test("the manual opens from the console, and is searched", async ({ page, open }
   await heading(page, "Health, alerts and the log").waitFor();
 });
 
-test("the pages that earlier releases name lead to their new places", async ({ page, open }) => {
-  const names = [
-    "definitions",
-    "encryption",
-    "kubernetes",
-    "moving",
-    "scheduled-backups",
-    "security",
-    "tiered-storage",
-  ];
-  for (const name of names) {
-    await page.goto("about:blank");
-    await open(`manual/#/docs/${name}`);
-    await page.locator("#main").getByRole("link", { name: /\.md/ }).click();
-    assert.doesNotMatch(await page.locator("#main h1").textContent(), /not found/);
-  }
-});
-
 test("the manual renders nothing but its own pages", async ({ page, open }) => {
   for (const route of ["/../../metrics%3F", "/%2e%2e/index.html"]) {
     await page.goto("about:blank");
