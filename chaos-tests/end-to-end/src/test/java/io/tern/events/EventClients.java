@@ -61,7 +61,7 @@ public record EventClients(SchedulerClient scheduler, EventBridgeClient events, 
     return Target.builder().arn(arn).roleArn("arn:aws:iam::000000000000:role/unused");
   }
 
-  static CreateScheduleRequest.Builder request(
+  public static CreateScheduleRequest.Builder request(
       String name, String expression, Target.Builder target) {
     return CreateScheduleRequest.builder()
         .name(name)

@@ -147,14 +147,17 @@ final class EverySender implements AutoCloseable {
     return body -> aws.put(name, "{\"a\":\"" + body + "\"}");
   }
 
+  /** Each sender has a group of its own, because metrics count by group. */
   private Consumer<String> schedule(String name) {
-    return body ->
-        aws.schedule(
-            body.replaceAll("[<>]", ""),
-            AT_ONCE,
-            target(function(name))
-                .input('"' + body + '"')
-                .retryPolicy(p -> p.maximumRetryAttempts(1)));
+    aws.scheduler().createScheduleGroup(r -> r.name(name));
+    return body -> {
+      var target =
+          target(function(name))
+              .input('"' + body + '"')
+              .retryPolicy(p -> p.maximumRetryAttempts(1));
+      var request = EventClients.request(body.replaceAll("[<>]", ""), AT_ONCE, target);
+      aws.scheduler().createSchedule(request.groupName(name).build());
+    };
   }
 
   private Consumer<String> alarm(String name) {
