@@ -86,11 +86,19 @@ final class OutgoingPublish {
     return new Publish(
         topic.topic(),
         new MessageId(message.getIdHigh(), message.getIdLow()),
-        "",
+        groupOf(endpoint),
         null,
         messages.seal(message),
         TopicCommand.NOT_MATCHED,
         List.of());
+  }
+
+  /**
+   * Recipients share a fair queue, which serves a flooded group last. Groups are not encrypted, so
+   * this one has too few bits to tell the recipient.
+   */
+  private static String groupOf(String endpoint) {
+    return Integer.toHexString(endpoint.hashCode() & 0xFFF);
   }
 
   TopicMessage.Builder message(Caller caller, TopicDefinition topic, Parts parts) {
