@@ -8,6 +8,7 @@ import io.tern.command.rpc.ClientOptions;
 import io.tern.command.rpc.Senders;
 import io.tern.proto.kinesis.DeleteStreamRequest;
 import io.tern.support.CommandFailure;
+import io.tern.support.rpc.Failures;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -47,7 +48,7 @@ public final class DeleteStream implements Callable<Integer> {
           try {
             session.kinesis().deleteStream(request);
           } catch (StatusRuntimeException refusal) {
-            if (String.valueOf(refusal.getMessage()).contains("EnforceConsumerDeletion")) {
+            if (Failures.code(refusal).orElse("").equals("ResourceInUseException")) {
               throw CommandFailure.refused(
                   "stream \"" + name + "\" has registered consumers; --force deletes them too");
             }
