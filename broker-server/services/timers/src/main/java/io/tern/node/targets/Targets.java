@@ -45,7 +45,11 @@ public final class Targets implements AutoCloseable {
   public record Queued(NewDelivery message) implements Result {}
 
   /** The target does not have it. */
-  public record Failed(TargetFailure failure) implements Result {}
+  public record Failed(TargetFailure failure, boolean isThrottled) implements Result {
+    public Failed(TargetFailure failure) {
+      this(failure, failure.code().equals("THROTTLING"));
+    }
+  }
 
   /**
    * This cluster has no room, no leader, no valid credentials or no author for it at the moment.
@@ -234,7 +238,10 @@ public final class Targets implements AutoCloseable {
   private static Result result(Delivery delivery, Outcome outcome) {
     return switch (outcome) {
       case Outcome.Delivered _ -> new Sent();
-      case Outcome.Retry retry -> failed(TargetFailure.FROM_TARGET, quoted(retry.reason()), true);
+      case Outcome.Retry retry ->
+          new Failed(
+              new TargetFailure(TargetFailure.FROM_TARGET, quoted(retry.reason()), true),
+              retry.isThrottled());
       case Outcome.Blocked blocked ->
           TargetFailure.leftMillis(delivery) > 0
               ? new Waiting(Quotes.removed(quoted(blocked.reason())))

@@ -87,7 +87,7 @@ public final class RecentFailures {
               "Deliveries are waiting: " + waiting.reason(),
               DeliveryFailure.Outcome.RETRYING,
               current);
-      case Targets.Failed(TargetFailure failure) ->
+      case Targets.Failed(TargetFailure failure, _) ->
           failed(
               delivery,
               failure.code(),

@@ -2,7 +2,6 @@ package io.tern.node.timers;
 
 import io.tern.node.metrics.AwsMetric;
 import io.tern.node.metrics.ResourceSamples;
-import io.tern.node.outbound.Quotes;
 import io.tern.node.targets.TargetFailure;
 import io.tern.node.targets.Targets;
 import io.tern.proto.timers.Delivery;
@@ -96,13 +95,7 @@ public final class TargetCounts {
       TargetFailure failure = failed.failure();
       boolean waits = failure.next(delivery).filter(next -> !next.getGivenUp()).isPresent();
       add(owner, Count.ATTEMPT_FAILED, 1);
-      add(
-          owner,
-          Count.ATTEMPT_THROTTLED,
-          failure.code().equals("THROTTLING")
-                  || Quotes.removed(failure.message()).contains("answered 429")
-              ? 1
-              : 0);
+      add(owner, Count.ATTEMPT_THROTTLED, failed.isThrottled() ? 1 : 0);
       add(
           owner,
           Count.DENIED,
