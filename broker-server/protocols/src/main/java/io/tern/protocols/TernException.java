@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * An error a caller is told, in the shell what {@code Reply.Rejected} is in the core. Thrown by the
  * codecs and by every handler; it is an answer, not a fault, and so has no stack trace.
  */
-public final class TernException extends RuntimeException {
+public class TernException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final String CUT = " ... ";
 

@@ -2,11 +2,20 @@ package io.tern.node.metricmath;
 
 import io.tern.node.metricstore.MetricLimits;
 import io.tern.protocols.TernException;
+import io.tern.state.limits.ErrorCode;
 
 /** Bounds the memory and the time of one request, or of one evaluation of an alarm. */
 public final class Budget {
-  private static final String EXCEEDED =
-      "The request needs too much data. Ask for fewer metrics, a shorter time range or a longer period.";
+  /** A ValidationError after which a shorter time range may succeed. */
+  static final class Exceeded extends TernException {
+    private static final long serialVersionUID = 1;
+
+    Exceeded() {
+      super(
+          ErrorCode.VALIDATION_EXCEPTION,
+          "The request needs too much data. Ask for fewer metrics, a shorter time range or a longer period.");
+    }
+  }
 
   private long points;
   private long steps;
@@ -15,7 +24,7 @@ public final class Budget {
   public void hold(long more) {
     points += more;
     if (points > MetricLimits.REQUEST_POINTS) {
-      throw exceeded();
+      throw new Exceeded();
     }
   }
 
@@ -23,7 +32,7 @@ public final class Budget {
   public void spend(long more) {
     steps += more;
     if (steps > MetricLimits.REQUEST_STEPS) {
-      throw exceeded();
+      throw new Exceeded();
     }
   }
 
@@ -35,7 +44,7 @@ public final class Budget {
   /** A series takes several times its final memory while it is being built. */
   public static void checkLength(long seriesPoints) {
     if (seriesPoints > MetricLimits.PAGE_POINTS) {
-      throw exceeded();
+      throw new Exceeded();
     }
   }
 
@@ -43,13 +52,5 @@ public final class Budget {
   double used() {
     return Math.max(
         (double) points / MetricLimits.REQUEST_POINTS, (double) steps / MetricLimits.REQUEST_STEPS);
-  }
-
-  static boolean isExceeded(TernException error) {
-    return error.detail().equals(EXCEEDED);
-  }
-
-  static TernException exceeded() {
-    return Queries.invalid(EXCEEDED);
   }
 }

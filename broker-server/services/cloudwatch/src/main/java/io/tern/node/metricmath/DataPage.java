@@ -122,7 +122,7 @@ public final class DataPage {
         if (best != null) {
           return best;
         }
-        if (!Budget.isExceeded(error) || needsWholeRange || attempt == ATTEMPTS / 2) {
+        if (!(error instanceof Budget.Exceeded) || needsWholeRange || attempt == ATTEMPTS / 2) {
           throw error;
         }
         end = first + Math.ceilDiv(end - first, GROWTH);

@@ -75,7 +75,7 @@ public final class Queries {
         }
       }
       if (returnedPoints > MetricLimits.REQUEST_POINTS) {
-        throw Budget.exceeded();
+        throw new Budget.Exceeded();
       }
     }
     return results;
