@@ -8,6 +8,7 @@ import io.tern.proto.wire.Constraint;
 import io.tern.proto.wire.WireProto;
 import io.tern.protocols.ShapePlan.Arity;
 import io.tern.protocols.ShapePlan.Member;
+import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.TextLimits;
 import java.util.ArrayList;
@@ -55,18 +56,27 @@ public final class RequestConstraints implements Consumer<Message> {
   private final Map<Descriptor, List<Rule>> rules = new HashMap<>();
 
   private final boolean quotesValues;
+  private final Map<String, ApiError> patternErrors;
 
   public RequestConstraints(OperationTable table) {
-    this(table, true);
+    this(table, true, Map.of());
   }
 
-  /** For a service whose errors do not quote the value, as Firehose's. It may then be a secret. */
-  public static RequestConstraints withoutValues(OperationTable table) {
-    return new RequestConstraints(table, false);
+  /**
+   * For a service whose errors do not quote the value, as Firehose's. It may then be a secret.
+   *
+   * @param patternErrors by the name of a member, the error that replaces the ValidationException
+   *     if that member does not match its pattern
+   */
+  public static RequestConstraints withoutValues(
+      OperationTable table, Map<String, ApiError> patternErrors) {
+    return new RequestConstraints(table, false, patternErrors);
   }
 
-  private RequestConstraints(OperationTable table, boolean quotesValues) {
+  private RequestConstraints(
+      OperationTable table, boolean quotesValues, Map<String, ApiError> patternErrors) {
     this.quotesValues = quotesValues;
+    this.patternErrors = patternErrors;
     for (Operation operation : table.operations()) {
       rules.put(
           operation.requestPrototype().getDescriptorForType(),
@@ -128,7 +138,12 @@ public final class RequestConstraints implements Consumer<Message> {
       } else if (member.form() == ShapePlan.Form.SHAPE) {
         check((Message) value, rule.nested(), new Place(parent, member, 0), found);
       } else {
-        report(value, parent, member, rule.value().violations(value), found);
+        List<String> violations = rule.value().violations(value);
+        ApiError own = violations.isEmpty() ? null : patternErrors.get(member.jsonName());
+        if (own != null && found.size() < REPORTED && !rule.value().matches(value)) {
+          throw new TernException(own, own.text());
+        }
+        report(value, parent, member, violations, found);
       }
     }
   }

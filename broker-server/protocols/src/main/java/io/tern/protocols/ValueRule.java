@@ -88,7 +88,7 @@ public final class ValueRule {
   }
 
   /** A text that is too long anyway, and too long to be quoted, is not searched. */
-  private boolean matches(Object value) {
+  boolean matches(Object value) {
     return pattern == null
         || !(value instanceof String text)
         || (text.length() > TextLimits.ERROR_CHARACTERS && measure(text) > max)

@@ -18,7 +18,6 @@ import io.tern.node.service.ResourceType;
 import io.tern.node.service.Service;
 import io.tern.proto.firehose.FirehoseGrpc;
 import io.tern.protocols.OperationTable;
-import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
 import io.tern.state.limits.ErrorCode;
@@ -90,7 +89,7 @@ public final class FirehoseService implements Service {
     new SettingsApi(deliveryStreams.directory(), protections).addTo(handlers);
     new PutApi(deliveryStreams.buffers(), protections).addTo(handlers);
     return handlers
-        .validated(new RequestChecks(RequestConstraints.withoutValues(wire.table())))
+        .validated(new RequestChecks(wire.table()))
         .and(new DeliveryStreamStatsApi(deliveryStreams, authorizer).handlers());
   }
 
