@@ -98,19 +98,22 @@ class BatchTest {
                         entry("good", "fits"),
                         entry("long", "x".repeat(1025)),
                         entry("illegal", "\u0001"),
+                        entry("empty", ""),
                         entry("late", "m").toBuilder().delaySeconds(901).build(),
                         entry("fine", "fits too")));
     assertThat(sent.successful())
         .extracting(SendMessageBatchResultEntry::id)
         .containsExactlyInAnyOrder("good", "fine");
     Map<String, BatchResultErrorEntry> failed = byId(sent.failed());
-    assertThat(failed).containsOnlyKeys("long", "illegal", "late");
+    assertThat(failed).containsOnlyKeys("long", "illegal", "empty", "late");
     assertThat(failed.values()).allMatch(BatchResultErrorEntry::senderFault);
     assertThat(error(failed, "long"))
         .isEqualTo(
             "InvalidParameterValue: One or more parameters cannot be validated. Reason: Message"
                 + " must be shorter than 1024 bytes.");
     assertThat(error(failed, "illegal")).startsWith("InvalidMessageContents: ");
+    assertThat(error(failed, "empty"))
+        .isEqualTo("EmptyValue: The request must contain the parameter MessageBody.");
     assertThat(error(failed, "late"))
         .isEqualTo(
             "InvalidParameterValue: Value 901 for parameter DelaySeconds is invalid. Reason:"

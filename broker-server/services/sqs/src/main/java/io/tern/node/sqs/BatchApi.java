@@ -98,6 +98,9 @@ public final class BatchApi {
       QueuePart turn,
       SendMessageBatchRequestEntry entry,
       SendMessageBatchResult.Builder result) {
+    if (entry.getMessageBody().isEmpty()) {
+      throw new TernException(BatchChecks.EMPTY_BODY);
+    }
     NewMessages.Message message =
         outgoing.message(caller, queue, turn, parts(entry), SendChecks.Way.IN_BATCH);
     return new Prepared(

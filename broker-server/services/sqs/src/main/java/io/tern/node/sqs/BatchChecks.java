@@ -4,6 +4,7 @@ import io.tern.node.api.MessageChecks;
 import io.tern.node.api.Replies;
 import io.tern.proto.sqs.BatchResultErrorEntry;
 import io.tern.proto.sqs.SendMessageBatchRequestEntry;
+import io.tern.protocols.ServiceError;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.ApiError;
 import io.tern.state.limits.ErrorCode;
@@ -16,6 +17,12 @@ import java.util.Set;
 /** What holds for every batch request as a whole, and how one entry's failure is told. */
 final class BatchChecks {
   private static final int ID_CHARACTERS = 80;
+
+  /** AWS has a code of its own for an empty body, in batches only. */
+  static final ServiceError EMPTY_BODY =
+      () ->
+          new ServiceError.Details(
+              "EmptyValue", 400, Replies.missingText("MessageBody"), ErrorCode.MISSING_PARAMETER);
 
   private BatchChecks() {}
 
@@ -88,19 +95,13 @@ final class BatchChecks {
     }
   }
 
-  /** AWS has a code of its own for it, in batches only. */
-  private static boolean isEmptyBody(TernException failure) {
-    return failure.code() == ErrorCode.MISSING_PARAMETER
-        && failure.detail().equals(Replies.missingText("MessageBody"));
-  }
-
   /** The failure of one entry. */
   static BatchResultErrorEntry failed(String id, TernException failure) {
     ApiError code = failure.code();
     return BatchResultErrorEntry.newBuilder()
         .setId(id)
         .setSenderFault(code.fault() == ErrorFault.SENDER)
-        .setCode(isEmptyBody(failure) ? "EmptyValue" : code.entryCode())
+        .setCode(code.entryCode())
         .setMessage(failure.detail().isEmpty() ? code.text() : failure.detail())
         .build();
   }
