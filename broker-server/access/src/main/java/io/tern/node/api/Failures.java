@@ -36,8 +36,8 @@ public final class Failures {
       case UNKNOWN ->
           "The partition's leader was lost; the request may have taken effect. Please try again.";
       case UNAVAILABLE ->
-          RaftFailure.OUTDATED.equals(lost.getMessage())
-              ? RaftFailure.OUTDATED + " Please try again, or use another node."
+          lost.isOutdated()
+              ? lost.getMessage() + " Please try again, or use another node."
               : "The partition is overloaded at the moment. Please try again.";
     };
   }

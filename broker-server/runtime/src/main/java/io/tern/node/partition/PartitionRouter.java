@@ -265,7 +265,7 @@ public final class PartitionRouter implements CommandSender {
   /** A question that waited for long at a leader that fell has time to find the next. */
   private <T> CompletableFuture<T> route(PartitionId partition, long waitMillis, Call<T> call) {
     if (isOutdated) {
-      return CompletableFuture.failedFuture(RaftFailure.unavailable(RaftFailure.OUTDATED));
+      return CompletableFuture.failedFuture(RaftFailure.outdated());
     }
     long patienceMillis = Limits.ROUTE_MILLIS + waitMillis;
     long deadline = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);

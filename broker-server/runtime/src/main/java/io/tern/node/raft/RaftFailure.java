@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
  * with no other.
  */
 public final class RaftFailure extends RuntimeException {
-  /** The message with which a node refuses to route requests. Clients are told it too. */
-  public static final String OUTDATED = "This node's copy of the catalogue is out of date.";
-
   private static final long serialVersionUID = 1;
 
   /** What is known of the entry. */
@@ -26,13 +23,24 @@ public final class RaftFailure extends RuntimeException {
 
   private final Kind kind;
   private final @Nullable String leader;
+  private final boolean isOutdated;
 
   public RaftFailure(
       Kind kind, @Nullable String leader, String message, @Nullable Throwable cause) {
+    this(kind, leader, message, cause, false);
+  }
+
+  private RaftFailure(
+      Kind kind,
+      @Nullable String leader,
+      String message,
+      @Nullable Throwable cause,
+      boolean isOutdated) {
     // No stack trace: it is an outcome, made in great numbers when a leader falls.
     super(message, cause, false, false);
     this.kind = kind;
     this.leader = leader;
+    this.isOutdated = isOutdated;
   }
 
   public Kind kind() {
@@ -42,6 +50,11 @@ public final class RaftFailure extends RuntimeException {
   /** The node that may lead, for NOT_LEADER, if this one knows. */
   public @Nullable String leader() {
     return leader;
+  }
+
+  /** Whether it is {@link #outdated}. */
+  public boolean isOutdated() {
+    return isOutdated;
   }
 
   /** What really failed, out of the wrappings that futures put around it. */
@@ -62,6 +75,12 @@ public final class RaftFailure extends RuntimeException {
   /** For callers that lost sight of a call to another node. */
   public static RaftFailure unknown(String message) {
     return new RaftFailure(Kind.UNKNOWN, null, message, null);
+  }
+
+  /** For a node that refuses to route requests. Clients are told its message too. */
+  public static RaftFailure outdated() {
+    return new RaftFailure(
+        Kind.UNAVAILABLE, null, "This node's copy of the catalogue is out of date.", null, true);
   }
 
   /** For callers whose own limits are reached. */
