@@ -39,9 +39,6 @@ public final class RecipientImport {
 
   private static final String OPT_OUTS = "ListPhoneNumbersOptedOut";
 
-  /** Stands for the reason why an item is not copied, if it was changed or deleted here. */
-  private static final String KEPT = "kept";
-
   private static final String APPLICATION_SETTINGS =
       "Event(Endpoint(Created|Deleted|Updated)|DeliveryFailure)"
           + "|(Success|Failure)Feedback(RoleArn|SampleRate)|ApplePlatform(Team|Bundle)ID";
@@ -49,8 +46,26 @@ public final class RecipientImport {
   /** A line of the import's report. */
   public record Row(String kind, String name, String result) {}
 
-  /** A list of the source. */
-  private record Listing(String action, String parameter, String arn, String field, String items) {
+  /** What has become of one item of a list. */
+  private sealed interface Result {}
+
+  private record Copied() implements Result {}
+
+  /** It was changed or deleted here after an earlier import. */
+  private record Kept() implements Result {}
+
+  private record LeftOut(String reason) implements Result {}
+
+  /**
+   * A list of the source.
+   *
+   * @param item what the report calls one of its items
+   */
+  private record Listing(String action, String parameter, String arn, String field, String item) {
+
+    String items(long count) {
+      return count == 1 ? item : item + "s";
+    }
 
     /** A key that was made for importing queues and topics cannot read it. */
     boolean isOptional() {
@@ -134,7 +149,7 @@ public final class RecipientImport {
 
   private void copyOptOuts() {
     copy(
-        new Listing(OPT_OUTS, "", "", "phoneNumbers", "numbers"),
+        new Listing(OPT_OUTS, "", "", "phoneNumbers", "number"),
         "opt-outs",
         "SMS",
         (copied, page) -> {
@@ -146,28 +161,28 @@ public final class RecipientImport {
                       each.matches(OptOuts.NUMBER)
                           && (options.overwrites() || copied.last(each).isEmpty()))
                   .toList();
-          String refusal = write(() -> target.optOut(added));
-          if (refusal.isEmpty()) {
+          Result result = write(() -> target.optOut(added));
+          if (result instanceof Copied) {
             added.forEach(each -> copied.remember(each, Map.of(), Action.CREATE));
           }
           return numbers.stream()
-              .map(each -> each.matches(OptOuts.NUMBER) ? refusal : "it is not in E.164 format")
+              .map(each ->
+                  each.matches(OptOuts.NUMBER) ? result : new LeftOut("it is not in E.164 format"))
               .toList();
         });
   }
 
   private void copySmsSettings() {
     Map<String, String> settings = source.smsSettings();
-    String refusal = copySettings("SMS", settings, target::smsSettings, target::setSmsSettings);
-    if (refusal.isEmpty()) {
-      rows.add(new Row("settings", "SMS", isDryRun ? "would copy" : "copied"));
+    if (copySettings("SMS", settings, target::smsSettings, target::setSmsSettings)
+        instanceof LeftOut(String reason)) {
+      notes.add("the SMS settings are left out: " + reason);
     } else {
-      notes.add("the SMS settings are left out: " + refusal);
+      rows.add(new Row("settings", "SMS", isDryRun ? "would copy" : "copied"));
     }
   }
 
-  /** Returns why the cluster refuses them, or the empty text. */
-  private String copySettings(
+  private Result copySettings(
       String owner,
       Map<String, String> settings,
       Supplier<Map<String, String>> read,
@@ -215,9 +230,8 @@ public final class RecipientImport {
     }
     String own = moved(arn);
     String name = arn.substring(arn.indexOf('/') + 1);
-    String refusal = write(() -> target.createApplication(own));
-    if (!refusal.isEmpty()) {
-      notes.add("the application " + name + " is left out: " + refusal);
+    if (write(() -> target.createApplication(own)) instanceof LeftOut(String reason)) {
+      notes.add("the application " + name + " is left out: " + reason);
       return;
     }
     notes.add(
@@ -232,7 +246,7 @@ public final class RecipientImport {
             "PlatformApplicationArn",
             arn,
             "Endpoints",
-            "devices"),
+            "device"),
         "application",
         name,
         (copied, page) -> {
@@ -263,16 +277,14 @@ public final class RecipientImport {
           }
         });
     settings.replaceAll((setting, value) -> setting.startsWith("Event") ? moved(value) : value);
-    refusal =
-        settings.isEmpty()
-            ? ""
-            : copySettings(
+    if (!settings.isEmpty()
+        && copySettings(
                 own,
                 settings,
                 () -> target.applicationAttributes(own),
-                some -> target.setApplication(own, some));
-    if (!refusal.isEmpty()) {
-      notes.add("the attributes of the application " + name + " are left out: " + refusal);
+                some -> target.setApplication(own, some))
+            instanceof LeftOut(String reason)) {
+      notes.add("the attributes of the application " + name + " are left out: " + reason);
     }
   }
 
@@ -280,7 +292,7 @@ public final class RecipientImport {
     return moved(endpoint.get("EndpointArn").text());
   }
 
-  private String copyEndpoint(CopiedList copied, String application, AwsReply endpoint) {
+  private Result copyEndpoint(CopiedList copied, String application, AwsReply endpoint) {
     String arn = arnOf(endpoint);
     Map<String, String> attributes = ofEndpoint(endpoint.get("Attributes").entries("entry"));
     Supplier<Optional<Map<String, String>>> present =
@@ -320,34 +332,28 @@ public final class RecipientImport {
   }
 
   /**
-   * Returns why the item is not copied, or the empty text.
-   *
    * @param put is told whether it may change an existing item, and says whether it has stored it
    */
-  private String copyItem(
+  private Result copyItem(
       CopiedList copied,
       String item,
       Map<String, String> attributes,
       Action action,
       Predicate<Boolean> put) {
     AtomicBoolean isKept = new AtomicBoolean(action == Action.LEAVE);
-    String refusal =
-        action == Action.CREATE || action == Action.SET
-            ? write(() -> isKept.set(!put.test(action == Action.SET)))
-            : "";
-    if (!refusal.isEmpty()) {
-      return refusal;
+    if ((action == Action.CREATE || action == Action.SET)
+        && write(() -> isKept.set(!put.test(action == Action.SET))) instanceof LeftOut refused) {
+      return refused;
     }
     copied.remember(item, attributes, action);
-    return isKept.get() ? KEPT : "";
+    return isKept.get() ? new Kept() : new Copied();
   }
 
   private void copySubscriptions(String topic, Set<String> protocols) {
     Supplier<Map<String, String>> existing =
         Suppliers.memoize(() -> target.subscriptions(moved(topic)))::get;
     copy(
-        new Listing(
-            "ListSubscriptionsByTopic", "TopicArn", topic, "Subscriptions", "subscriptions"),
+        new Listing("ListSubscriptionsByTopic", "TopicArn", topic, "Subscriptions", "subscription"),
         "subscribers",
         topic.substring(topic.lastIndexOf(':') + 1),
         (copied, page) -> {
@@ -387,14 +393,14 @@ public final class RecipientImport {
         .filter(reason -> !reason.equals(ExportedFile.DEVICE));
   }
 
-  private String subscribe(
+  private Result subscribe(
       CopiedList copied,
       Supplier<Map<String, String>> existing,
       String topic,
       Subscription subscription,
       @Nullable Map<String, String> reported) {
     if (reported == null || obstacle(subscription).isPresent()) {
-      return obstacle(subscription).orElse("it was deleted meanwhile");
+      return new LeftOut(obstacle(subscription).orElse("it was deleted meanwhile"));
     }
     String endpoint = moved(subscription.endpoint());
     Map<String, String> attributes =
@@ -417,11 +423,11 @@ public final class RecipientImport {
                                 Attributes.withIdOf(
                                     comparesId ? arn : subscription.arn(),
                                     ofSubscription(found)))));
-    if (getsId && (action == Action.NONE || action == Action.LEAVE)) {
-      String refusal = write(() -> here.get().ifPresent(arn -> target.giveId(arn, attributes)));
-      if (!refusal.isEmpty()) {
-        return refusal;
-      }
+    if (getsId
+        && (action == Action.NONE || action == Action.LEAVE)
+        && write(() -> here.get().ifPresent(arn -> target.giveId(arn, attributes)))
+            instanceof LeftOut refused) {
+      return refused;
     }
     return copyItem(
         copied,
@@ -452,16 +458,12 @@ public final class RecipientImport {
     return attributes;
   }
 
-  /**
-   * Copies a list from where it stands.
-   *
-   * @param copyPage gives for each item why it is left out, or the empty text
-   */
+  /** Copies a list from where it stands. */
   private void copy(
       Listing listing,
       String kind,
       String name,
-      BiFunction<CopiedList, List<AwsReply>, List<String>> copyPage) {
+      BiFunction<CopiedList, List<AwsReply>, List<Result>> copyPage) {
     String key = listing.action() + " " + listing.arn();
     String start = positions.position(key);
     CopiedList copied = new CopiedList(target.session(), key, options);
@@ -475,7 +477,7 @@ public final class RecipientImport {
           copied.save(next.equals(ProgressFile.END));
           tally.note();
           positions.save(key, next);
-          progress.count(listing.items() + " of " + name, tally.copied);
+          progress.count(listing.item() + "s of " + name, tally.copied);
         });
     progress.end();
     String verb = isDryRun ? "would copy" : "copied";
@@ -484,16 +486,31 @@ public final class RecipientImport {
             kind,
             name,
             "%s %d %s%s"
-                .formatted(verb, tally.copied, start.isEmpty() ? "" : "more ", listing.items())));
+                .formatted(
+                    verb,
+                    tally.copied,
+                    start.isEmpty() ? "" : "more ",
+                    listing.items(tally.copied))));
     if (tally.kept > 0) {
+      boolean isOne = tally.kept == 1;
       notes.add(
-          "%d %s of %s were not copied, because they were changed or deleted here after an earlier import, or may have been; --overwrite copies them"
-              .formatted(tally.kept, listing.items(), name));
+          "%d %s of %s %s changed or deleted here after an earlier import, or may have been; --overwrite copies %s"
+              .formatted(
+                  tally.kept,
+                  listing.items(tally.kept),
+                  name,
+                  isOne ? "was not copied, because it was" : "were not copied, because they were",
+                  isOne ? "it" : "them"));
     }
     if (tally.leftOut > 0) {
       notes.add(
-          "%d %s of %s are left out, the first because: %s"
-              .formatted(tally.leftOut, listing.items(), name, tally.firstReason));
+          "%d %s of %s %s because: %s"
+              .formatted(
+                  tally.leftOut,
+                  listing.items(tally.leftOut),
+                  name,
+                  tally.leftOut == 1 ? "is left out," : "are left out, the first",
+                  tally.firstReason));
     }
   }
 
@@ -550,13 +567,13 @@ public final class RecipientImport {
     return source.callSns(listing.action(), request);
   }
 
-  /** Returns why the cluster refuses this one item, or the empty text. */
-  private String write(Runnable call) {
+  /** A refusal that is about this one item leaves it out. Any other ends the import. */
+  private Result write(Runnable call) {
     try {
       if (!isDryRun) {
         call.run();
       }
-      return "";
+      return new Copied();
     } catch (StatusRuntimeException refusal) {
       if (!Failures.isDenied(refusal)
           && Failures.code(refusal)
@@ -564,7 +581,7 @@ public final class RecipientImport {
               .isEmpty()) {
         throw refusal;
       }
-      return Failures.of(refusal).line();
+      return new LeftOut(Failures.of(refusal).line());
     }
   }
 
@@ -603,13 +620,15 @@ public final class RecipientImport {
       leftOut = 0;
     }
 
-    void add(String reason) {
-      if (reason.isEmpty()) {
-        copied++;
-      } else if (reason.equals(KEPT)) {
-        kept++;
-      } else if (leftOut++ == 0) {
-        firstReason = reason;
+    void add(Result result) {
+      switch (result) {
+        case Copied _ -> copied++;
+        case Kept _ -> kept++;
+        case LeftOut(String reason) -> {
+          if (leftOut++ == 0) {
+            firstReason = reason;
+          }
+        }
       }
     }
   }

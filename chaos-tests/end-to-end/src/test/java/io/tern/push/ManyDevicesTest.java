@@ -135,8 +135,8 @@ class ManyDevicesTest {
 
       assertThat(tern.run(command).done().out())
           .containsPattern("APNS_SANDBOX/news +copied 0 more devices")
-          .containsPattern("news +copied \\d+ more subscriptions")
-          .contains("1 subscriptions of news are left out", "does not reveal the keys");
+          .containsPattern("news +copied \\d+ more subscriptions?")
+          .contains("1 subscription of news is left out, because: ", "does not reveal the keys");
       System.out.printf(
           "%d devices moved in %.1f s%n", DEVICES, (System.nanoTime() - startNanos) / 1e9);
       assertThat(progress).doesNotExist();
