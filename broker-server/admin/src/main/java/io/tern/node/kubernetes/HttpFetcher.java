@@ -1,5 +1,6 @@
 package io.tern.node.kubernetes;
 
+import io.tern.node.outbound.TrustedCertificates;
 import io.tern.topics.envelope.Pem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,10 +8,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -48,17 +46,8 @@ final class HttpFetcher {
   /** Connections that trust only the certificates of this PEM text. */
   static SSLSocketFactory trusting(String pem) throws IOException {
     try {
-      KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-      authorities.load(null, null);
-      for (Certificate each : Pem.certificates(pem)) {
-        authorities.setCertificateEntry("ca" + authorities.size(), each);
-      }
-      TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(authorities);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trust.getTrustManagers(), null);
-      return context.getSocketFactory();
+      TrustManagerFactory trust = TrustedCertificates.only(Pem.certificates(pem));
+      return TrustedCertificates.context(trust.getTrustManagers()).getSocketFactory();
     } catch (GeneralSecurityException unreadable) {
       throw new IOException(
           "cannot use the CA certificates: " + unreadable.getMessage(), unreadable);

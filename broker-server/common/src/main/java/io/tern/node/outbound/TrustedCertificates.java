@@ -13,6 +13,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -33,31 +34,40 @@ public final class TrustedCertificates {
    */
   public static TrustManagerFactory with(Path file) throws IOException {
     try {
-      TrustManagerFactory machine = factory(null);
-      KeyStore all = KeyStore.getInstance(KeyStore.getDefaultType());
-      all.load(null, null);
-      int count = 0;
-      for (TrustManager manager : machine.getTrustManagers()) {
-        if (manager instanceof X509TrustManager known) {
-          for (X509Certificate issuer : known.getAcceptedIssuers()) {
-            all.setCertificateEntry("machine-" + count++, issuer);
-          }
+      List<Certificate> all = new ArrayList<>();
+      for (TrustManager manager : factory(null).getTrustManagers()) {
+        if (manager instanceof X509TrustManager machine) {
+          all.addAll(List.of(machine.getAcceptedIssuers()));
         }
       }
-      for (Certificate own : certificates(Files.readAllBytes(file))) {
-        all.setCertificateEntry("own-" + count++, own);
-      }
-      return factory(all);
+      all.addAll(certificates(Files.readAllBytes(file)));
+      return only(all);
     } catch (GeneralSecurityException | IOException unusable) {
       throw new IOException("--delivery-ca: " + problem(file), unusable);
     }
   }
 
-  /** The same for the JDK's clients. */
+  /** Trusts these authorities and not the machine's, so an empty list trusts nobody. */
+  public static TrustManagerFactory only(List<? extends Certificate> authorities)
+      throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    store.load(null, null);
+    for (Certificate authority : authorities) {
+      store.setCertificateEntry("authority-" + store.size(), authority);
+    }
+    return factory(store);
+  }
+
+  /** The same as {@link #with}, for the JDK's clients. */
   public static SSLContext context(Path file) throws IOException {
+    return context(with(file).getTrustManagers());
+  }
+
+  /** TLS for the JDK's clients. Null trusts the machine's authorities. */
+  public static SSLContext context(TrustManager @Nullable [] trust) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, with(file).getTrustManagers(), null);
+      context.init(null, trust, null);
       return context;
     } catch (GeneralSecurityException impossible) {
       throw new IllegalStateException("Every JDK has TLS.", impossible);

@@ -75,6 +75,13 @@ class TrustedCertificatesTest {
         .hasMessageContaining(file + "; it must be PEM in UTF-8");
   }
 
+  @Test
+  void anEmptyListDoesNotFallBackToTheAuthoritiesOfTheMachine() throws Exception {
+    var trust = (X509TrustManager) TrustedCertificates.only(List.of()).getTrustManagers()[0];
+
+    assertThat(trust.getAcceptedIssuers()).isEmpty();
+  }
+
   private static Stream<String> names(byte[] file) throws Exception {
     return TrustedCertificates.certificates(file).stream()
         .map(each -> ((X509Certificate) each).getSubjectX500Principal().getName());

@@ -17,7 +17,6 @@ import io.tern.state.limits.DeliveryLimits;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.IntFunction;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +102,7 @@ public final class Senders implements Sender, AutoCloseable {
             : new MailSender(
                 config.mail(),
                 config.ceilings().mailConnections(),
-                tls(trusted),
+                TrustedCertificates.context(trusted == null ? null : trusted.getTrustManagers()),
                 clock,
                 timer,
                 threads,
@@ -247,15 +245,5 @@ public final class Senders implements Sender, AutoCloseable {
   private static CompletableFuture<Outcome> missing(String what, String option) {
     return CompletableFuture.completedFuture(
         new Outcome.Blocked(0, "no " + what + " is configured (" + option + ")", option));
-  }
-
-  private static SSLContext tls(@Nullable TrustManagerFactory trusted) {
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trusted == null ? null : trusted.getTrustManagers(), null);
-      return context;
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 }
