@@ -58,7 +58,7 @@ test-all: ## Runs every suite but kubernetes, and prints one table; RESUME=1 kee
 	@$(TEST) all $(call switches,$(RESUME),$(RECORD)) $(ARGS)
 
 kubernetes: ## Tests the chart on a Kubernetes that it starts, or with IMAGE=registry.example.org/tern:TAG on that of KUBECONFIG.
-	@$(if $(IMAGE),TERN_IMAGE=$(IMAGE)) $(if $(FIRST_IMAGE),TERN_FIRST_IMAGE=$(FIRST_IMAGE)) $(JDK) chaos-tests/kubernetes/test.sh '$(NAME)' $(SHOW) $(ARGS)
+	@$(if $(IMAGE),TERN_IMAGE=$(IMAGE)) $(if $(OLD_IMAGE),TERN_OLD_IMAGE=$(OLD_IMAGE)) $(JDK) chaos-tests/kubernetes/test.sh '$(NAME)' $(SHOW) $(ARGS)
 
 ##@ Rewrite generated files
 

@@ -24,7 +24,7 @@ fi
 $here/cluster.sh install
 chaos-tests/clients/install.sh
 deploy/local/build.sh --tests
-images=$($here/images.sh current aws-cli 90938bb5 c0cdcc6d)
+images=$($here/images.sh current aws-cli 3c2aeee2)
 mapfile -t images <<<"$images"
 
 $here/cluster.sh up
@@ -33,5 +33,5 @@ $here/cluster.sh keep_logs target/pod-logs &
 trap '$here/cluster.sh down; wait' EXIT
 $here/cluster.sh load "${images[@]}"
 $here/cluster.sh tag "docker.io/library/tern:$version" docker.io/library/tern:next "registry.example.org/tern:$version"
-TERN_IMAGE=tern:$version TERN_FIRST_IMAGE=tern:90938bb5 $here/cluster.sh run \
+TERN_IMAGE=tern:$version TERN_OLD_IMAGE=tern:3c2aeee2 $here/cluster.sh run \
   chaos-tests/test.sh --no-setup "${classes:-WalksTest#kubernetes+ownKubernetes*,VanishedPodTest,$anywhere}" -Dtern.pagesOnKubernetes=true "$@"

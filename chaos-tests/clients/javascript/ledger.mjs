@@ -12,8 +12,7 @@ const [endpoint, action, argument] = process.argv.slice(2);
 const credentials = { accessKeyId: process.env.AWS_ACCESS_KEY_ID, secretAccessKey: process.env.AWS_SECRET_ACCESS_KEY };
 const options = { endpoint, credentials, region: "us-east-1", useQueueUrlAsEndpoint: false };
 const [sqs, sns] = [new SQS(options), new SNS(options)];
-// The steady load also runs against c0cdcc6d, which refuses the signatures that this SDK makes for HTTP/2.
-const kinesis = new Kinesis(action === "send" ? { ...options, requestHandler: sqs.config.requestHandler } : options);
+const kinesis = new Kinesis(options);
 const bounded = () => ({ abortSignal: AbortSignal.timeout(30_000) });
 
 /** Repeats each call while the condition holds, and prints how the calls ended. */

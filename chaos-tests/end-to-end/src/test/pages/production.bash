@@ -7,8 +7,7 @@ kubectl label namespace tern pod-security.kubernetes.io/enforce=restricted
 kubectl create secret generic bucket --from-literal=AWS_ACCESS_KEY_ID=test-user --from-literal=AWS_SECRET_ACCESS_KEY=test-password
 MINIO=http://10.244.0.1:9000
 BACKUPS=$MINIO/backups/$RANDOM/tern
-# The released chart has no "strict".
-grep -v ^strict deploy/helm/tern/examples/gitops.yaml >my-values.yaml
+cp deploy/helm/tern/examples/gitops.yaml my-values.yaml
 cat >>my-values.yaml <<END
 zones: {spread: Required}
 stop: {noticeSeconds: 3}

@@ -1,13 +1,11 @@
 package io.tern.definitions;
 
 import io.grpc.Channel;
-import io.tern.definitions.setup.Setup;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -61,23 +59,15 @@ public final class DefinitionsFile {
             plan.streams().size());
   }
 
-  /** Whether it is a template with a connector of this kind, which older releases have skipped. */
-  public boolean hasOptional(Setup.Kind kind) {
-    return plan.format().equals(TemplateFile.FORMAT)
-        && plan.setups().stream().anyMatch(each -> each.kind() == kind);
-  }
-
   /**
    * Does what {@code tern import} does, and blocks until then. It may be repeated.
    *
-   * @param postponed the kinds that are skipped, because the cluster cannot store them yet
    * @return the notes of the import
    * @throws CommandFailure with the line and the resource; its cause is the node's refusal, if any
    */
-  public List<String> apply(Channel node, BooleanSupplier isClosed, Set<Setup.Kind> postponed) {
+  public List<String> apply(Channel node, BooleanSupplier isClosed) {
     plan.requireDenies(isClosed);
     Importing importing = new Importing(Session.inProcess(node), plan, options, (_, _, _) -> {});
-    importing.postpone(postponed);
     var _ = importing.run();
     return importing.notes();
   }

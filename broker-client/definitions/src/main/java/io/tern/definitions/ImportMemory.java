@@ -9,7 +9,6 @@ import io.tern.proto.messaging.ReadAppliedResult;
 import io.tern.proto.messaging.ReadAppliedResult.State;
 import io.tern.proto.messaging.WriteAppliedRequest;
 import io.tern.support.CommandFailure;
-import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.Session;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -138,10 +137,5 @@ final class ImportMemory {
   static CommandFailure contended() {
     return CommandFailure.refused(
         "other imports keep changing the same resources; repeat this one when they have finished");
-  }
-
-  /** The same error as a new cluster gives for a stream or a connector, so that callers wait. */
-  static StatusRuntimeException forming() {
-    return Failures.unavailable("The cluster is waiting for its nodes to report their versions.");
   }
 }

@@ -136,11 +136,6 @@ public final class Importing {
     }
   }
 
-  /** Skips the resources of kinds that the cluster cannot store yet. */
-  void postpone(Set<Setup.Kind> kinds) {
-    skipping.postpone(kinds);
-  }
-
   /** A sentence for what was skipped or left as it is, and for each alarm that has a problem. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(skipping.notes());
@@ -188,9 +183,6 @@ public final class Importing {
   private boolean compare(List<List<Entry>> stages) {
     List<Entry> entries = stages.stream().flatMap(List::stream).toList();
     memory.read(entries.stream().map(Importing::key).toList());
-    if (memory.state() == State.FORMING && !(plan.streams().isEmpty() && plan.setups().isEmpty())) {
-      throw ImportMemory.forming();
-    }
     before.clear();
     firstRecords.clear();
     Concurrently comparing = concurrently("compared");

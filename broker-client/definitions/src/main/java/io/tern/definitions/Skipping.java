@@ -2,18 +2,15 @@ package io.tern.definitions;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.tern.definitions.setup.NestedName;
 import io.tern.definitions.setup.Setup;
 import io.tern.proto.messaging.GetAccountRequest;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.Session;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +26,6 @@ final class Skipping {
   /** By the titles of the resources. */
   private final Map<String, String> reasons = new ConcurrentSkipListMap<>();
 
-  private final Set<String> postponed = new HashSet<>();
-
   Skipping(Session session, Plan plan) {
     this.session = session;
     this.plan = plan;
@@ -38,9 +33,6 @@ final class Skipping {
 
   /** The result of the calls; empty if the resource is skipped. */
   <T> Optional<T> attempt(String title, @Nullable String policy, Supplier<T> calls) {
-    if (postponed.contains(title)) {
-      return Optional.empty();
-    }
     try {
       return Optional.of(calls.get());
     } catch (StatusRuntimeException | CommandFailure failure) {
@@ -63,19 +55,6 @@ final class Skipping {
     for (Setup each : plan.setups()) {
       if (each instanceof BusStatements bus && bus.mustExist() && wouldLoseDeny(bus.policy())) {
         var _ = bus.presentPolicy(session);
-      }
-    }
-  }
-
-  /** The default bus appears by itself after an upgrade, so its Deny cannot wait. */
-  void postpone(Set<Setup.Kind> kinds) {
-    for (Setup each : plan.setups()) {
-      if (kinds.contains(each.kind())
-          && !(each.name().equals(NestedName.DEFAULT) && wouldLoseDeny(each.policy()))) {
-        postponed.add(each.title());
-        skip(
-            each.title(),
-            "the cluster's upgrade is not finalized; afterwards, import the file or restart a node");
       }
     }
   }

@@ -12,7 +12,6 @@ import io.tern.node.config.TernConfig;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.users.SecretKeys;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.ResourceDefinition;
@@ -77,7 +76,7 @@ final class AccessBootstrap {
   void round() {
     roots.refresh();
     // Before the sealing key is known, nobody knows whether secrets are to be sealed.
-    if (!FeatureLevel.ACCESS.in(mirror.cluster().logic()) || !mirror.sealingKey().isDone()) {
+    if (!mirror.sealingKey().isDone()) {
       return;
     }
     if (closed.isDone()) {

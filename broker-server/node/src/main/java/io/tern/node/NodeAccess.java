@@ -1,6 +1,5 @@
 package io.tern.node;
 
-import io.tern.node.access.AccessCommandSender;
 import io.tern.node.access.AccessDirectory;
 import io.tern.node.access.AccessMode;
 import io.tern.node.access.Authenticator;
@@ -31,7 +30,6 @@ import io.tern.node.metrics.NodeMetrics;
 import io.tern.node.partition.CommandSender;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.PartitionRouter;
-import io.tern.node.partition.RetryingBarrier;
 import io.tern.node.secrets.Keyring;
 import io.tern.node.service.NodeContext;
 import io.tern.node.users.AccessApi;
@@ -39,10 +37,8 @@ import io.tern.node.users.AccessEditor;
 import io.tern.node.users.AppliedStore;
 import io.tern.node.users.PrincipalRemovals;
 import io.tern.protocols.OperationTable;
-import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import io.tern.state.PartitionId;
-import io.tern.state.limits.ErrorCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -193,7 +189,7 @@ final class NodeAccess {
         timer,
         "recording when access keys were last used",
         1_000,
-        () -> uses.tell(guarded(sender)));
+        () -> uses.tell(removals.before(sender)));
   }
 
   DeliveryPermissions deliveries() {
@@ -232,13 +228,11 @@ final class NodeAccess {
       CommandSender sender,
       List<OperationTable> services,
       ResourceResolvers resolvers) {
-    RetryingBarrier begun =
-        new RetryingBarrier(() -> barrier.get().thenRun(this::requireLogic), clock);
     return new AccessApi(
         mirror,
-        begun,
-        guarded(sender),
-        new AppliedStore(mirror, begun, sender),
+        barrier,
+        removals.before(sender),
+        new AppliedStore(mirror, barrier, sender),
         directory,
         authorizer,
         keyring,
@@ -259,19 +253,6 @@ final class NodeAccess {
         account,
         node.scans(),
         clock);
-  }
-
-  private CommandSender guarded(CommandSender sender) {
-    return removals.before(new AccessCommandSender(() -> mirror.cluster().logic(), sender));
-  }
-
-  /** A new cluster is ready a moment before it can store users. */
-  private void requireLogic() {
-    if (mirror.cluster().logic() == 0) {
-      throw new TernException(
-          ErrorCode.SERVICE_UNAVAILABLE,
-          "The cluster is waiting for its nodes to report their versions.");
-    }
   }
 
   /**

@@ -4,7 +4,6 @@ import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.tern.definitions.DefinitionsFile;
 import io.tern.definitions.setup.Changes;
-import io.tern.definitions.setup.Setup;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.grpc.GrpcEndpoint;
@@ -15,10 +14,6 @@ import io.tern.support.CommandFailure;
 import io.tern.support.Exit;
 import io.tern.support.Pause;
 import io.tern.support.Printable;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -36,27 +31,6 @@ final class NodeDefinitions {
   private static final long PATIENCE_SECONDS = 120;
 
   private static final Backoff BACKOFF = new Backoff(5, 1_000);
-
-  /** When the last node of an upgrade starts, the level rises within this time. */
-  private static final long LEVEL_SECONDS = 10;
-
-  /** The kinds that a release has skipped in templates, and the levels that they need. */
-  private static final Map<Setup.Kind, FeatureLevel> LEVELS =
-      Map.of(
-          Setup.Kind.DELIVERY_STREAM,
-          FeatureLevel.FIREHOSE,
-          Setup.Kind.MAPPING,
-          FeatureLevel.MAPPINGS,
-          Setup.Kind.BUS,
-          FeatureLevel.TIMERS,
-          Setup.Kind.RULE,
-          FeatureLevel.TIMERS,
-          Setup.Kind.SCHEDULE_GROUP,
-          FeatureLevel.TIMERS,
-          Setup.Kind.SCHEDULE,
-          FeatureLevel.TIMERS,
-          Setup.Kind.ALARM,
-          FeatureLevel.METRICS);
 
   private final @Nullable DefinitionsFile definitions;
   private final CatalogueMirror mirror;
@@ -86,10 +60,10 @@ final class NodeDefinitions {
   void applyAtStart() {
     if (definitions != null) {
       definitions.notes().forEach(note -> LOG.info("definitions: {}", Printable.cell(note)));
-      boolean wasUpgrading = mirror.cluster().logic() > 0 && !remembers();
+      boolean wasUpgrading = !remembers();
       apply();
       LOG.info("applied the definitions file={} {}", definitions.file(), definitions.counts());
-      if (wasUpgrading || !remembers()) {
+      if (wasUpgrading) {
         Thread.startVirtualThread(() -> recordLater(definitions));
       }
     }
@@ -123,7 +97,7 @@ final class NodeDefinitions {
       patiently(
           file,
           () ->
-              file.apply(node, isClosed, postponed(file))
+              file.apply(node, isClosed)
                   .forEach(note -> LOG.warn("definitions: {}", Printable.cell(note))));
     }
   }
@@ -146,23 +120,6 @@ final class NodeDefinitions {
         }
       }
       Pause.forMillis(pause);
-    }
-  }
-
-  /**
-   * A node that waited for the end of a rolling upgrade would prevent it. Level 0 is a new cluster.
-   */
-  private Set<Setup.Kind> postponed(DefinitionsFile file) {
-    Set<Setup.Kind> kinds = new HashSet<>(LEVELS.keySet());
-    kinds.removeIf(kind -> !file.hasOptional(kind));
-    long deadline = clock.monotonicNanos() + TimeUnit.SECONDS.toNanos(LEVEL_SECONDS);
-    for (int attempt = 1; ; attempt++) {
-      int level = mirror.cluster().logic();
-      kinds.removeIf(kind -> level == 0 || Objects.requireNonNull(LEVELS.get(kind)).in(level));
-      if (kinds.isEmpty() || clock.monotonicNanos() - deadline >= 0) {
-        return kinds;
-      }
-      Pause.forMillis(BACKOFF.millis(attempt));
     }
   }
 

@@ -10,6 +10,7 @@ import io.tern.node.cluster.ControllerTask;
 import io.tern.node.cluster.Divergence;
 import io.tern.node.cluster.IdentityRecord;
 import io.tern.node.cluster.LeaderTransfer;
+import io.tern.node.cluster.LevelRaiser;
 import io.tern.node.cluster.NodeReachability;
 import io.tern.node.cluster.NodeRefused;
 import io.tern.node.cluster.NodeStatus;
@@ -88,6 +89,7 @@ final class NodeMembers {
   private final SpareRoom spare;
   private final SegmentMaintenance segments;
   private final CatalogueListeners listeners;
+  private final LevelRaiser levelRaiser;
   private final Registration registration;
   private final ClusterOperations operations;
   private final NodeLogs logs;
@@ -146,6 +148,7 @@ final class NodeMembers {
     this.listeners =
         new CatalogueListeners(
             peer, mirror::cluster, raft::status, this::catalogue, everywhere, replicas);
+    this.levelRaiser = new LevelRaiser(request(peer, config), () -> mirror.cluster().logic());
     this.registration = new Registration(request(peer, config), router, mirror::cluster, refused);
     this.operations = operations(raft, mirror, router, clock);
     this.gate = peers.gate();
@@ -265,6 +268,10 @@ final class NodeMembers {
     } else {
       term.add(logs.newStamp());
     }
+  }
+
+  LevelRaiser levelRaiser() {
+    return levelRaiser;
   }
 
   PeerGate gate() {

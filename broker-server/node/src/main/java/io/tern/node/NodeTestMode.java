@@ -9,10 +9,7 @@ import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.testmode.TestClock;
 import io.tern.node.testmode.TestControl;
-import io.tern.state.Command;
 import io.tern.state.FeatureLevel;
-import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,20 +38,13 @@ final class NodeTestMode {
   /**
    * In test mode, waits until no first request of a test can meet a node that is still starting.
    */
-  void awaitReady(Supplier<HealthPages.Health> health) throws IOException, InterruptedException {
+  void awaitReady(Supplier<HealthPages.Health> health) throws InterruptedException {
     if (clock == null) {
       return;
     }
     while (!health.get().ready() || mirror.cluster().logic() < FeatureLevel.newest()) {
       TimeUnit.MILLISECONDS.sleep(2);
     }
-    // The controller would raise the data partitions only in its next round.
-    NodePorts.await(
-        CompletableFuture.allOf(
-            mirror.cluster().existing().stream()
-                .map(partition ->
-                    router.send(partition, new Command.AdvanceLogic(FeatureLevel.newest())))
-                .toArray(CompletableFuture<?>[]::new)));
   }
 
   /** Makes the control calls, and puts the operations behind their gate; null without the mode. */

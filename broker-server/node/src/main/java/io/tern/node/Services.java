@@ -66,7 +66,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -282,10 +281,7 @@ final class Services implements AutoCloseable {
 
   /** Keeps what services store out of a log until every node can read it. */
   ServiceGate gate() {
-    Map<Integer, FeatureLevel> levels = new TreeMap<>();
-    all.forEach(service -> levels.putAll(service.definitionLevels()));
-    levels.put(AppliedStore.SERVICE, FeatureLevel.SAFE_DEFAULTS);
-    return new ServiceGate(storages(), levels);
+    return new ServiceGate(storages(), Map.of(AppliedStore.SERVICE, FeatureLevel.SAFE_DEFAULTS));
   }
 
   List<HttpRoute> routes(OperationHandlers operations) {

@@ -49,6 +49,7 @@ import io.tern.node.raft.Peer;
 import io.tern.node.raft.RaftNode;
 import io.tern.node.raft.RaftPorts;
 import io.tern.node.raft.RaftSettings;
+import io.tern.node.raft.recovery.StoredLevel;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.Service;
 import io.tern.node.sns.SnsService;
@@ -247,6 +248,9 @@ public final class TernNode {
   /** Starts everything; returns when the definitions exist and the ports of clients answer. */
   public void start(@Nullable DefinitionsFile file) throws IOException, InterruptedException {
     ports.openAdmin(connections);
+    if (!config.listen().exposure().isAlone()) {
+      peers.gate().older().hasOldData(StoredLevel.isBelowServed(RaftSettings.of(config)));
+    }
     peerPort.open();
     raft.start();
     members.requireNoOthersIfAlone();
@@ -255,6 +259,7 @@ public final class TernNode {
     HeapMonitor.start(memory, timer, metrics, clock);
 
     members.start(timer, metrics);
+    new ServedLevel(mirror, peers.gate().older(), this::caughtUp).await();
     keeper.start(metrics);
     CompletableFuture<Void> isProtected = access.bootstrap(timer, router, this::fail);
     Bytes sealingKey = NodePorts.await(mirror.sealingKey());
@@ -340,6 +345,7 @@ public final class TernNode {
   /** All that lives in partitions. */
   private LeaderComponents components(NodeKeys keys) {
     List<LeaderComponent> all = new ArrayList<>();
+    all.add(members.levelRaiser());
     all.add(services.gate());
     all.add(new CatalogueComponent(() -> keys.founding(enrolment.dataPartitions())));
     all.add(members::join);

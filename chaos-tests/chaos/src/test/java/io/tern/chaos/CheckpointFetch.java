@@ -17,20 +17,10 @@ final class CheckpointFetch {
    * Stops a node, starts it once the others have purged what it lacks, and waits for equal states.
    */
   static void force(TernCluster cluster, NodeProcess away, Runnable meanwhile) {
-    forceAfter(
-        cluster,
-        away,
-        () -> {
-          var _ = away.stop();
-          meanwhile.run();
-        });
-  }
-
-  /** The same for a node that ends in another way. */
-  static void forceAfter(TernCluster cluster, NodeProcess away, Runnable ending) {
     ReplicaState.awaitSame(cluster, 1, NumberedQueue.PATIENCE);
     long lastIndex = ReplicaState.at(away, 1).applied();
-    ending.run();
+    var _ = away.stop();
+    meanwhile.run();
     List<NodeProcess> others = cluster.nodes().stream().filter(NodeProcess::isAlive).toList();
     try (SqsClient sqs = SdkClient.patient(others.getFirst().address().endpoint())) {
       String url = sqs.createQueue(r -> r.queueName("filler")).queueUrl();

@@ -1,13 +1,9 @@
 package io.tern.chaos;
 
-import static org.awaitility.Awaitility.await;
-
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.tern.client.TernClient;
-import io.tern.proto.cluster.ClusterGrpc;
-import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.sns.CreatePlatformApplicationRequest;
 import io.tern.proto.sns.CreatePlatformEndpointRequest;
 import io.tern.proto.sns.CreatePlatformEndpointResult;
@@ -15,8 +11,6 @@ import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.SnsGrpc;
 import io.tern.proto.sns.SubscribeRequest;
 import io.tern.proto.sns.SubscribeResult;
-import io.tern.state.FeatureLevel;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -76,21 +70,6 @@ public final class DeviceTopic {
 
   public String application() {
     return application;
-  }
-
-  /** A new cluster starts at a feature level that has no subscriber lists. */
-  public void awaitNewestLogic() {
-    try (TernClient client = connect.get()) {
-      await("the cluster is at the newest feature level")
-          .atMost(Duration.ofMinutes(2))
-          .until(() ->
-              client
-                      .call(
-                          ClusterGrpc.getDescribeClusterMethod(),
-                          DescribeClusterRequest.getDefaultInstance())
-                      .getLogic()
-                  >= FeatureLevel.newest());
-    }
   }
 
   /** Returns the ARNs of the devices from {@code first} to just before {@code end}. */

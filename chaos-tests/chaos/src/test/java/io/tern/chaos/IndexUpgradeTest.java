@@ -1,36 +1,44 @@
 package io.tern.chaos;
 
-import static io.tern.chaos.ManualUpgrade.restart;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.mutation.MutantJar;
 import io.tern.chaos.mutation.Mutation;
+import io.tern.client.TernClient;
+import io.tern.setup.Release;
+import io.tern.state.FeatureLevel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.services.sqs.model.RequestThrottledException;
+import software.amazon.awssdk.services.sqs.SqsClient;
 
-/** Upgrades from the last release that kept the whole message index in its heap. */
+/** This version takes over the data of releases whose message index has filled their heap. */
 @Tag("upgrade")
 class IndexUpgradeTest {
   private static final String INDEX = "tern_index_bytes";
   private static final String LIMIT = "tern_index_limit_bytes";
+  private static final int FIFO_MESSAGES = 100;
 
-  /** An image splits a group of more than 16,384 messages into several rows. */
+  /** An old image splits a group of more than 16,384 messages into several rows. */
   private static final int LONG_GROUP = 17_000;
 
-  private final ManualUpgrade upgrade = new ManualUpgrade();
+  /** The conversion of a full heap takes several times as much processor time. */
+  private static final Duration PART_OF_THE_CONVERSION = Duration.ofMillis(200);
+
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void aFullNodeRollsBackAndThenMigratesDespiteAKill() {
-    Path skipsTime = folder.resolve(MutantJar.write(Mutation.SKIPPED_TIME, folder));
-    try (TernCluster cluster = startOld(1)) {
+  void everyKindOfMessageSurvivesKillsAtEachStepOfTheMigration() {
+    Upgrade upgrade = new Upgrade(Release.FOURTH);
+    try (TernCluster cluster = upgrade.startOld(oneNode("256m"))) {
       NodeProcess node = cluster.node(0);
       NumberedQueue line = new NumberedQueue(cluster, "line.fifo", 1, NumberedQueue.FIFO);
       NumberedQueue fair = new NumberedQueue(cluster, "fair", 1_000, Map.of());
@@ -44,60 +52,79 @@ class IndexUpgradeTest {
       delayed.send(3_000);
       dead.sendAsDeadLetters(2_000);
       fillIndex(node, orders);
-      printMemory("Old", node);
-
-      restart(node, upgrade::useNew);
-      printMemory("New", node);
       line.consume(100, 0);
-      while (node.metric(INDEX) > 0.95 * node.metric(LIMIT)) {
-        orders.consume(5_000, 0);
-      }
-      forceCheckpoint(cluster);
-      restart(node, upgrade::useOld);
-      line.consume(100, 0);
-      fillIndex(node, orders);
+      var _ = node.stop();
 
-      restart(node, upgrade::useNew);
-      double fullBytes = node.metric(INDEX);
-      finalizeAndKill(cluster, node);
-      node.start();
-      node.awaitReady();
-      awaitMigration(node, fullBytes);
+      List<String> oldCheckpoints = NewCheckpoints.names(cluster, node);
+      killWhileItConverts(cluster, upgrade);
+      killOnceTheLevelHasRisen(node, upgrade);
+      assertNoRollback(node, upgrade);
+      killAfterTheFirstCheckpoint(cluster, upgrade, oldCheckpoints);
+      assertNoRollback(node, upgrade);
+
+      upgrade.allAtOnce(cluster);
       orders.repeatRecentSends();
       orders.awaitSize();
-      forceCheckpoint(cluster);
+      assertThat(usedShare(node)).isLessThan(0.1);
 
-      node.kill();
-      node.startWith("-javaagent:" + skipsTime);
-      node.awaitReady();
+      restartWith(node, Mutation.SKIPPED_TIME);
       List.of(orders, line, fair, delayed).forEach(queue -> queue.drain(0));
       dead.drain(1);
-      assertThat(node.metric(INDEX)).isLessThan(fullBytes / 100);
+      assertThat(usedShare(node)).isLessThan(0.01);
       int repeated = orders.repeatRecentSends();
       assertThat(orders.size()).as("sends with expired deduplication IDs").isEqualTo(repeated);
     }
   }
 
   @Test
-  void oldAndNewNodesFetchEachOthersCheckpoints() {
-    try (TernCluster cluster = startOld(3)) {
-      NumberedQueue orders = new NumberedQueue(cluster, "orders.fifo", 8_000, NumberedQueue.FIFO);
-      upgrade.useNew(cluster.node(2));
-      CheckpointFetch.force(cluster, cluster.node(2), () -> orders.send(5_000));
+  void aHeapFullOfSendTimesAndReceiveAttemptsHasRoomAgain() {
+    Upgrade upgrade = new Upgrade(Release.FIFTH);
+    try (TernCluster cluster = upgrade.startOld(oneNode("128m"))) {
+      NodeProcess node = cluster.node(0);
+      List<String> subscribers;
+      try (TernClient client = connect(cluster)) {
+        subscribers = QueuePasts.createSubscribers(client, 1_500);
+      }
+      restartWith(node, Mutation.RACING_TIME);
+      int published = 0;
+      try (TernClient client = connect(cluster)) {
+        for (; published < 600 && usedShare(node) < 0.6; published++) {
+          QueuePasts.publish(client);
+        }
+      }
+      // Receive attempts would expire at once if the time still raced.
+      var _ = node.stop();
+      node.start();
+      node.awaitReady();
+      List<String> fifo;
+      try (TernClient client = connect(cluster)) {
+        fifo = QueuePasts.createFifoQueues(client, 10, FIFO_MESSAGES);
+        for (int round = 0; round < 100 && usedShare(node) < 1.25; round++) {
+          QueuePasts.receive(client, fifo, 100);
+        }
+      }
+      assertThatThrownBy(() -> send(node, subscribers.getFirst()))
+          .hasMessageContaining("memory of the node is full");
 
-      restart(cluster.node(1), upgrade::useNew);
-      CheckpointFetch.force(cluster, cluster.node(0), () -> orders.send(5_000));
-      orders.consume(1_000, 0);
-      ReplicaState.awaitSame(cluster, 1, NumberedQueue.PATIENCE);
+      upgrade.allAtOnce(cluster);
 
-      restart(cluster.node(0), upgrade::useNew);
-      double fullBytes = cluster.node(0).metric(INDEX);
-      upgrade.finalizeUpgrade(cluster);
-      cluster.nodes().forEach(node -> awaitMigration(node, fullBytes));
-      orders.repeatRecentSends();
-      orders.drain(0);
-      ReplicaState.awaitSame(cluster, 1, NumberedQueue.PATIENCE);
+      try (TernClient client = connect(cluster)) {
+        assertThat(QueuePasts.sizes(client, subscribers)).containsExactly(published);
+        assertThat(QueuePasts.sizes(client, fifo)).containsExactly(FIFO_MESSAGES);
+      }
+      assertThat(usedShare(node)).isLessThan(0.3);
+      send(node, subscribers.getFirst());
     }
+  }
+
+  /** Data of these releases goes to the newest level in spite of {@code --manual-finalize}. */
+  private static ClusterSpec oneNode(String heap) {
+    return ClusterSpec.ofNodes("index-upgrade", 1)
+        .partitions(1)
+        .heap(heap)
+        .snapshotLogBytes(NewCheckpoints.LOG_BYTES)
+        .leavesAtOnce()
+        .withFlags("--manual-finalize");
   }
 
   /** Stops just short of the limit, at which a producer would wait until its timeout. */
@@ -108,40 +135,76 @@ class IndexUpgradeTest {
     }
   }
 
-  /** A node that was full takes a moment to notice that it has room again. */
-  private static void forceCheckpoint(TernCluster cluster) {
-    await()
-        .atMost(Duration.ofMinutes(3))
-        .ignoreException(RequestThrottledException.class)
-        .untilAsserted(() -> NewCheckpoints.force(cluster, cluster.nodes()));
-  }
-
-  private static void printMemory(String version, NodeProcess node) {
-    System.out.printf(
-        "%s version: index %,.0f of %,.0f bytes, %s%n",
-        version, node.metric(INDEX), node.metric(LIMIT), ServerMemory.of(node));
-  }
-
-  private void finalizeAndKill(TernCluster cluster, NodeProcess node) {
-    double full = node.metric(INDEX);
-    upgrade.finalizeUpgrade(cluster);
-    double left =
-        await("the migration has begun")
-            .atMost(NumberedQueue.PATIENCE)
-            .pollInterval(Duration.ofMillis(10))
-            .until(() -> node.metric(INDEX), held -> held < 0.9 * full);
+  /** The conversion begins when the node has opened the database in its folder "live". */
+  private static void killWhileItConverts(TernCluster cluster, Upgrade upgrade) {
+    NodeProcess node = cluster.node(0);
+    DataFiles files = new DataFiles(cluster.dataOf(node));
+    Map<String, String> before = files.checkpointAndLogChecksums(1);
+    Path live = cluster.dataOf(node).resolve("partitions/1/live");
+    FileTrees.delete(live);
+    upgrade.useNew(node);
+    node.start();
+    awaitClosely(node, "the database is open", () -> Files.exists(live.resolve("LOCK")));
+    Duration enough = node.processorTime().plus(PART_OF_THE_CONVERSION);
+    awaitClosely(node, "the node converts", () -> node.processorTime().compareTo(enough) >= 0);
     node.kill();
-    System.out.printf("Killed with %,.0f of %,.0f bytes left to migrate%n", left, full);
+    assertThat(files.checkpointAndLogChecksums(1)).isEqualTo(before);
   }
 
-  /** Old deduplication IDs stay in the heap until they expire. */
-  private static void awaitMigration(NodeProcess node, double fullBytes) {
-    await("the index has left the heap")
-        .atMost(NumberedQueue.PATIENCE)
-        .until(() -> node.metric(INDEX) < fullBytes / 2);
+  /** With the default threshold, the replayed log is too short to cause a checkpoint. */
+  private static void killOnceTheLevelHasRisen(NodeProcess node, Upgrade upgrade) {
+    String threshold = Integer.toString(NewCheckpoints.LOG_BYTES);
+    upgrade.useNew(node);
+    node.reconfigure(line ->
+        line.stream().map(word -> word.equals(threshold) ? "" + (64 << 20) : word).toList());
+    node.start();
+    awaitClosely(node, "the node serves", node::isReady);
+    node.kill();
   }
 
-  private TernCluster startOld(int nodes) {
-    return upgrade.startOld(ClusterSpec.ofNodes("index-upgrade", nodes));
+  private static void killAfterTheFirstCheckpoint(
+      TernCluster cluster, Upgrade upgrade, List<String> oldCheckpoints) {
+    NodeProcess node = cluster.node(0);
+    upgrade.useNew(node);
+    node.start();
+    node.awaitReady();
+    if (oldCheckpoints.containsAll(NewCheckpoints.names(cluster, node))) {
+      NewCheckpoints.force(cluster, cluster.nodes());
+    }
+    node.kill();
+  }
+
+  private static void assertNoRollback(NodeProcess node, Upgrade upgrade) {
+    upgrade.useOld(node);
+    assertThat(Upgrade.refusalOf(node))
+        .contains("The data is of feature level " + FeatureLevel.newest(), "start a newer version");
+  }
+
+  private static void awaitClosely(NodeProcess node, String what, Callable<Boolean> condition) {
+    await(what)
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofMillis(10))
+        .failFast("the node has ended; see " + node.log(), () -> !node.isAlive())
+        .until(condition);
+  }
+
+  private void restartWith(NodeProcess node, Mutation clock) {
+    node.kill();
+    node.startWith("-javaagent:" + folder.resolve(MutantJar.write(clock, folder)));
+    node.awaitReady();
+  }
+
+  private static void send(NodeProcess node, String queueUrl) {
+    try (SqsClient sqs = SdkClient.of(node.address().endpoint())) {
+      sqs.sendMessage(r -> r.queueUrl(queueUrl).messageBody("hello"));
+    }
+  }
+
+  private static double usedShare(NodeProcess node) {
+    return node.metric(INDEX) / node.metric(LIMIT);
+  }
+
+  private static TernClient connect(TernCluster cluster) {
+    return ClusterClients.PLAIN.tern(cluster.grpcTargets());
   }
 }

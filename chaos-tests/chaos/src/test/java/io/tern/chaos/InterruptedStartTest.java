@@ -39,18 +39,12 @@ class InterruptedStartTest {
     Duration work = Duration.ofMillis(workMillis);
     await()
         .pollInterval(Duration.ofMillis(10))
-        .until(() -> workOf(node.pid()).compareTo(work) >= 0);
+        .until(() -> node.processorTime().compareTo(work) >= 0);
     assertThat(node.stop()).isIn(0, 143);
     assertThat(Files.readAllLines(log))
         .noneMatch(line -> line.startsWith("\tat ") || line.contains("Exception"));
     node.start();
     node.awaitReady();
     node.end();
-  }
-
-  private static Duration workOf(long pid) {
-    return ProcessHandle.of(pid)
-        .flatMap(process -> process.info().totalCpuDuration())
-        .orElse(Duration.ZERO);
   }
 }

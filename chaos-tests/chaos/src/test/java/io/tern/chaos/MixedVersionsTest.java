@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.tern.chaos.mutation.MutantJar;
 import io.tern.chaos.mutation.Mutation;
@@ -33,7 +34,15 @@ class MixedVersionsTest {
   void aGateOpensOnceEveryNodeKnowsItAndStaysOpen() throws IOException {
     Path next = folder.resolve(MutantJar.write(Mutation.NEXT_VERSION, folder));
     try (TernCluster cluster =
-        TernCluster.start(ClusterSpec.ofNodes("mixed", 3).partitions(1).leavesAtOnce())) {
+        TernCluster.prepare(ClusterSpec.ofNodes("mixed", 3).partitions(1).leavesAtOnce())) {
+      cluster.nodes().forEach(NodeProcess::start);
+      DescribeClusterResult first =
+          await()
+              .atMost(PATIENCE)
+              .ignoreException(StatusRuntimeException.class)
+              .until(() -> describe(cluster.grpcTargets().getFirst()), _ -> true);
+      assertThat(first.getLogic()).as("the level in the first answer").isEqualTo(NOW);
+      cluster.nodes().forEach(NodeProcess::awaitReady);
       awaitLevels(cluster, NOW, List.of(NOW, NOW, NOW));
       restart(cluster.node(0), next);
       awaitLevels(cluster, NOW, List.of(NOW + 1, NOW, NOW));

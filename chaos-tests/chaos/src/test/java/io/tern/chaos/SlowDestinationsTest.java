@@ -95,7 +95,6 @@ class SlowDestinationsTest {
   /** Each run has its own devices, because the stale ones are disabled. */
   @Test
   void broadcast() {
-    topic.awaitNewestLogic();
     for (int run = 0; run < RUNS; run++) {
       DeviceTopic own =
           new DeviceTopic(() -> ClusterClients.PLAIN.tern(cluster.grpcTargets()), "run" + run);
@@ -111,7 +110,6 @@ class SlowDestinationsTest {
 
   @Test
   void directPushes() {
-    topic.awaitNewestLogic();
     for (int run = 0; run < RUNS; run++) {
       List<String> devices = topic.createEndpoints(run * DELIVERIES, (run + 1) * DELIVERIES);
       measure(
@@ -127,7 +125,6 @@ class SlowDestinationsTest {
   void mail() {
     int readers = 100;
     int messages = DELIVERIES / 10 / readers;
-    topic.awaitNewestLogic();
     subscribe("email", readers, i -> "reader" + i + "@example.com", relay.tokens(), Map.of());
     for (int run = 0; run < RUNS; run++) {
       measure(

@@ -1,9 +1,9 @@
 package io.tern.chaos;
 
-import static io.tern.chaos.ManualUpgrade.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.setup.Release;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,62 +13,68 @@ import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sns.model.Endpoint;
 import software.amazon.awssdk.services.sns.model.Subscription;
 
-/** Upgrades from the last release that kept all endpoints and subscriptions in its heap. */
+/**
+ * Takes over the data of the last release that kept all endpoints and subscriptions in its heap.
+ */
 @Tag("upgrade")
 class SubscriberUpgradeTest {
   /** Enough for a migration of several steps. */
   private static final int ENDPOINTS = 1_200;
 
   private static final int OLD_SUBSCRIBERS = 30;
-  private static final int BEFORE_FINALIZING = 60;
-  private static final int AFTER_FINALIZING = 400;
+  private static final int ALL_SUBSCRIBERS = 400;
+  private static final ClusterSpec SPEC =
+      ClusterSpec.ofNodes("subscriber-upgrade", 1)
+          .partitions(1)
+          .snapshotLogBytes(NewCheckpoints.LOG_BYTES)
+          .leavesAtOnce();
 
-  private final ManualUpgrade upgrade = new ManualUpgrade();
+  private final Upgrade upgrade = new Upgrade(Release.FOURTH);
   private final PushLedger ledger = new PushLedger();
 
   private record Listing(List<Endpoint> endpoints, List<Subscription> subscriptions) {}
 
   @Test
-  void subscribersAndWaitingDeliveriesSurviveRollbackAndFinalizing() {
+  void subscribersAndWaitingDeliveriesSurviveTheUpgradeAndAKill() {
     try (PushGateway gateway = new PushGateway("127.0.0.1", 0, ledger);
-        TernCluster cluster =
-            upgrade.startOld(gateway.usedBy(ClusterSpec.ofNodes("subscriber-upgrade", 1)));
+        TernCluster cluster = upgrade.startOld(gateway.usedBy(SPEC));
         SnsClient sns = SnsSdkClient.of(cluster.endpoints().getFirst())) {
       NodeProcess node = cluster.node(0);
       DeviceTopic topic = new DeviceTopic(cluster);
       List<String> endpoints = createEndpoints(sns, topic);
-      topic.subscribe(endpoints.subList(0, OLD_SUBSCRIBERS));
+      List<String> subscriptions = topic.subscribe(endpoints.subList(0, OLD_SUBSCRIBERS));
       ledger.refuse(_ -> true);
       publish(sns, topic, 0);
-
-      keepsListing(sns, topic, () -> restart(node, upgrade::useNew));
-      var _ = topic.createEndpoints(ENDPOINTS, ENDPOINTS + 10);
-      List<String> subscriptions = topic.subscribe(endpoints.subList(0, BEFORE_FINALIZING));
-      publish(sns, topic, 1);
+      // One waiting notification is in a checkpoint, and the other only in the log.
       NewCheckpoints.force(cluster, cluster.nodes());
+      publish(sns, topic, 1);
+      Listing before = list(sns, topic);
 
-      keepsListing(sns, topic, () -> restart(node, upgrade::useOld));
-      ledger.refuse(message -> message == 0);
-      ledger.awaitExactly(1, BEFORE_FINALIZING);
+      upgrade.allAtOnce(cluster);
+      node.kill();
+      node.start();
+      node.awaitReady();
 
-      keepsListing(sns, topic, () -> restart(node, upgrade::useNew));
-      keepsListing(sns, topic, () -> finalizeDespiteAKill(cluster));
+      Listing after = list(sns, topic);
+      assertThat(after.endpoints()).containsExactlyInAnyOrderElementsOf(before.endpoints());
+      assertThat(after.subscriptions()).isEqualTo(before.subscriptions());
       assertThat(topic.createEndpoints(0, ENDPOINTS)).isEqualTo(endpoints);
-      List<String> all = topic.subscribe(endpoints.subList(0, AFTER_FINALIZING));
-      assertThat(all.subList(0, BEFORE_FINALIZING)).isEqualTo(subscriptions);
+      List<String> all = topic.subscribe(endpoints.subList(0, ALL_SUBSCRIBERS));
+      assertThat(all.subList(0, OLD_SUBSCRIBERS)).isEqualTo(subscriptions);
       assertThat(list(sns, topic).subscriptions())
           .extracting(Subscription::subscriptionArn)
           .containsExactlyInAnyOrderElementsOf(all);
 
       ledger.refuse(_ -> false);
       publish(sns, topic, 2);
-      ledger.awaitExactly(2, AFTER_FINALIZING);
+      ledger.awaitExactly(2, ALL_SUBSCRIBERS);
+      ledger.awaitExactly(1, OLD_SUBSCRIBERS);
       ledger.awaitExactly(0, OLD_SUBSCRIBERS);
       await("one list counts the deliveries to all new subscribers")
           .atMost(Duration.ofMinutes(1))
           .until(() ->
               node.metric("sns_number_of_notifications_delivered")
-                  >= AFTER_FINALIZING - BEFORE_FINALIZING);
+                  >= ALL_SUBSCRIBERS - OLD_SUBSCRIBERS);
     }
   }
 
@@ -83,29 +89,6 @@ class SubscriberUpgradeTest {
     List<String> endpoints = topic.createEndpoints(0, ENDPOINTS);
     assertThat(endpoints).startsWith(others.getFirst());
     return endpoints;
-  }
-
-  private void finalizeDespiteAKill(TernCluster cluster) {
-    NodeProcess node = cluster.node(0);
-    double before =
-        await()
-            .atMost(Duration.ofMinutes(1))
-            .until(() -> node.metric("tern_index_bytes"), bytes -> bytes > 0);
-    upgrade.finalizeUpgrade(cluster);
-    node.kill();
-    node.start();
-    node.awaitReady();
-    await("the endpoints have left the heap")
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> node.metric("tern_index_bytes"), bytes -> bytes > 0 && bytes < before / 2);
-  }
-
-  private static void keepsListing(SnsClient sns, DeviceTopic topic, Runnable change) {
-    Listing before = list(sns, topic);
-    change.run();
-    Listing after = list(sns, topic);
-    assertThat(after.endpoints()).containsExactlyInAnyOrderElementsOf(before.endpoints());
-    assertThat(after.subscriptions()).isEqualTo(before.subscriptions());
   }
 
   private static Listing list(SnsClient sns, DeviceTopic topic) {

@@ -134,7 +134,6 @@ class WideTopicTest {
 
   private static DeviceTopic newTopic(TernCluster cluster) {
     DeviceTopic topic = new DeviceTopic(cluster);
-    topic.awaitNewestLogic();
     topic.subscribe(topic.createEndpoints(0, UNLISTED));
     return topic;
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.state.Command;
 import io.tern.state.Decision;
 import io.tern.state.Entry;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionImage;
 import io.tern.state.partition.PartitionMachine;
 import java.util.ArrayList;
@@ -41,10 +40,6 @@ final class CacheComparison {
         .isEqualTo(cached.currentImage().plain());
     assertThat(uncachedRows).as("index rows after %d entries", entries).isEqualTo(cachedRows);
     uncached = uncachedRows.open(image, 0);
-    if (!FeatureLevel.MESSAGE_SIZES.in(image.logic())) {
-      // Such an image lists the send times, and a start may give them other pages.
-      cached = cachedRows.open(image, Long.MAX_VALUE);
-    }
   }
 
   private static List<Decision> run(PartitionMachine machine, Entry entry) {

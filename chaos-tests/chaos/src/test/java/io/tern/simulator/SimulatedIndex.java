@@ -19,10 +19,9 @@ record SimulatedIndex(SortedMap<String, String> rows) implements IndexRows {
     this(new TreeMap<>());
   }
 
-  /** A machine that stores its index here, whatever the level is. */
+  /** A machine that stores its index here. */
   PartitionMachine open(PartitionImage image, long cacheBytes) {
     IndexCache cache = new IndexCache(this, () -> cacheBytes, PAGE_ENTRIES);
-    cache.startPaging();
     return PartitionMachine.of(image, List.of(), cache);
   }
 

@@ -62,7 +62,7 @@ final class SimulatedKinesis {
     this.bug = bug;
     this.router = new NodeRouter(node, groups, world.links(), world.pace());
     this.home = task -> node.after(0, task);
-    StreamCommands commands = new StreamCommands(mirror, this::send);
+    StreamCommands commands = new StreamCommands(this::send);
     this.edits = new StreamEdits(mirror, node, directory, commands);
     this.writer = new RecordWriter(directory, commands, edits, chunks);
     this.internals = new StreamInternals(directory, commands, edits, home);

@@ -2,7 +2,6 @@ package io.tern.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.assertj.core.util.introspection.FieldSupport.EXTRACTION;
 
 import io.tern.node.shards.ShardMachine;
 import io.tern.state.CatalogueImage;
@@ -16,9 +15,6 @@ import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.partition.PartitionMachine;
-import io.tern.state.queue.FifoQueue;
-import io.tern.state.queue.QueueImage;
-import io.tern.state.queue.RememberedSends;
 import io.tern.state.service.HostedService;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,22 +128,9 @@ final class SimulatedReplica {
 
   /** A machine that was made of an image holds what it held before, but for rows that had grown. */
   void checkHeldBytes() {
-    assertThat(bytesWithoutWindows(load(up().image())))
+    assertThat(load(up().image()).heldBytes())
         .as("bytes that %s holds after a start", partition)
-        .isCloseTo(bytesWithoutWindows(up()), within(GROWN_BYTES));
-  }
-
-  /** The capacity of a deduplication window depends on its past, so its exact size is deducted. */
-  private static long bytesWithoutWindows(ReplicatedMachine machine) {
-    long bytes = machine.heldBytes();
-    if (machine instanceof PartitionMachine data) {
-      for (QueueImage image : data.image().queues()) {
-        if (data.queue(image.queue()) instanceof FifoQueue queue) {
-          bytes -= EXTRACTION.fieldValue("window", RememberedSends.class, queue).heldBytes();
-        }
-      }
-    }
-    return bytes;
+        .isCloseTo(up().heldBytes(), within(GROWN_BYTES));
   }
 
   ReplicatedMachine up() {

@@ -1,7 +1,6 @@
 package io.tern.commandline;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -14,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -65,10 +63,6 @@ class KeyRotationTest {
       Tern backups = new Tern(cluster.grpcTargets().getFirst());
       tern.run("queue", "create", "orders").done();
       tern.run("queue", "send", "orders", "one tea").done();
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> tern.run("cluster", "status", "--output=json").json().get("logic").asInt() > 0);
       backups.run("cluster", "backup", set, "--keep=2").done();
 
       Files.writeString(file, "no key\n" + first);

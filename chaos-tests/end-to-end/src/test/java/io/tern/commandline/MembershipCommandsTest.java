@@ -23,7 +23,6 @@ class MembershipCommandsTest {
     try (TernCluster cluster =
         TernCluster.start(ClusterSpec.ofNodes("command-members", 3).partitions(6).leavesAtOnce())) {
       Tern tern = Tern.inProcess(cluster.grpcTargets().get(1));
-      await("gate", () -> status(tern).get("logic").asInt() > 0);
       changesThatAreTakenBack(tern);
 
       cluster.join().awaitReady();

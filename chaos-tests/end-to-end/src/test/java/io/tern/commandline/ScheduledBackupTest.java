@@ -1,7 +1,6 @@
 package io.tern.commandline;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tern.chaos.ClusterSpec;
@@ -10,11 +9,9 @@ import io.tern.chaos.GrpcStream.Stored;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.kinesis.Minio;
-import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,12 +81,8 @@ class ScheduledBackupTest {
     }
   }
 
-  private TernCluster start(String name) {
-    TernCluster cluster = TernCluster.start(ClusterSpec.ofNodes(name, 1).leavesAtOnce());
-    await()
-        .atMost(Duration.ofMinutes(3))
-        .until(() -> FeatureLevel.BACKUP_RECORD.in(status(cluster).get("logic").asInt()));
-    return cluster;
+  private static TernCluster start(String name) {
+    return TernCluster.start(ClusterSpec.ofNodes(name, 1).leavesAtOnce());
   }
 
   private JsonNode status(TernCluster cluster) {

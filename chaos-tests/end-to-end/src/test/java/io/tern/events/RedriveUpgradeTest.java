@@ -7,13 +7,13 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
+import io.tern.chaos.Upgrade;
 import io.tern.commandline.Tern;
 import io.tern.setup.Release;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,22 +22,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Dead letters of an earlier release are redriven, and that release still reads a repaired rule and
- * opens a store with saved failures.
+ * Dead letters of an earlier release are redriven, and failures are still known after a restart.
  */
 @Tag("upgrade")
 class RedriveUpgradeTest {
   private static final String RULE =
       "bus put-rule till {\"source\":[\"till\"]} --dead-letter-queue=letters ";
-
-  private final List<String> usual = new ArrayList<>();
+  private static final ClusterSpec SPEC =
+      ClusterSpec.ofNodes("redrive-upgrade", 1).partitions(1).leavesAtOnce();
 
   @Test
   void oldLettersReachRepairedTargets() {
-    try (TernCluster cluster =
-        TernCluster.startAfter(
-            ClusterSpec.ofNodes("redrive-upgrade", 1).partitions(1).leavesAtOnce(),
-            this::useRelease)) {
+    Upgrade upgrade = new Upgrade(Release.FOURTH);
+    try (TernCluster cluster = upgrade.startOld(SPEC)) {
       run(cluster, "queue create letters");
       run(cluster, RULE + "queue:typo");
       run(cluster, "bus send default {} --source=till --type=Before");
@@ -48,44 +45,33 @@ class RedriveUpgradeTest {
               + " queue:jobs --input=reminder --delete-after --dead-letter-queue=letters");
       awaitIn(cluster, "letters", "Before", "reminder");
 
-      restart(
-          cluster.node(0), Stream.concat(usual.stream(), Stream.of("--manual-finalize")).toList());
+      upgrade.allAtOnce(cluster);
       run(cluster, "queue create jobs");
       run(cluster, RULE + "queue:jobs");
       assertThat(run(cluster, "queue redrive letters")).contains("moved 2");
 
-      restart(cluster.node(0), Release.FOURTH.insteadOfTheBuild(usual));
       run(cluster, "bus send default {} --source=till --type=After");
       awaitIn(cluster, "jobs", "Before", "reminder", "After");
-      assertThat(run(cluster, "queue delete jobs")).contains("is deleted");
     }
   }
 
   @Test
-  void failuresSurviveARestartAndARollback() {
-    try (TernCluster cluster =
-        TernCluster.startAfter(
-            ClusterSpec.ofNodes("failure-upgrade", 1).partitions(1).leavesAtOnce(),
-            this::useRelease)) {
-      List<String> upgraded =
-          Stream.concat(usual.stream(), Stream.of("--manual-finalize")).toList();
-      restart(cluster.node(0), upgraded);
+  void failuresSurviveARestart() {
+    try (TernCluster cluster = TernCluster.start(SPEC)) {
       run(cluster, RULE + "queue:typo");
       run(cluster, "bus send default {} --source=till --type=Sold");
-      for (String name : List.of("broken", "deleted")) {
-        run(cluster, "schedule put " + name + " " + EventClients.AT_ONCE + " queue:typo");
-      }
-      for (String sender : List.of("1", "broken", "deleted")) {
+      run(cluster, "schedule put broken " + EventClients.AT_ONCE + " queue:typo");
+      for (String sender : List.of("1", "broken")) {
         await()
             .atMost(EventClients.WITHIN)
             .ignoreExceptions()
             .until(() -> hasSavedFailure(cluster, sender));
       }
 
-      restart(cluster.node(0), Release.FOURTH.insteadOfTheBuild(usual));
-      run(cluster, "schedule delete deleted");
-
-      restart(cluster.node(0), upgraded);
+      NodeProcess node = cluster.node(0);
+      var _ = node.stop();
+      node.start();
+      node.awaitReady();
       await()
           .atMost(EventClients.WITHIN)
           .untilAsserted(() ->
@@ -111,15 +97,6 @@ class RedriveUpgradeTest {
     }
   }
 
-  private void useRelease(TernCluster cluster) {
-    cluster
-        .node(0)
-        .reconfigure(line -> {
-          usual.addAll(line);
-          return Release.FOURTH.insteadOfTheBuild(line);
-        });
-  }
-
   private static void awaitIn(TernCluster cluster, String queue, String... texts) {
     await()
         .atMost(EventClients.WITHIN)
@@ -130,12 +107,5 @@ class RedriveUpgradeTest {
   @CanIgnoreReturnValue
   private static String run(TernCluster cluster, String words) {
     return Tern.inProcess(cluster.grpcTargets().getFirst()).run(words.split(" ", -1)).done().out();
-  }
-
-  private static void restart(NodeProcess node, List<String> line) {
-    var _ = node.stop();
-    node.reconfigure(_ -> line);
-    node.start();
-    node.awaitReady();
   }
 }

@@ -68,7 +68,7 @@ class ScheduleRecoveryTest {
                   "now" + i, at(Instant.now().plusSeconds(2)), target(queue).input("today")));
       assertThat(collect(aws, 20)).hasSize(20).containsOnly("today");
       assertThat(cluster.node(0).log())
-          .as("the first call waits for the feature level")
+          .as("the first call is not throttled")
           .content()
           .doesNotContainPattern("/late0 .*Throttling");
     }

@@ -51,7 +51,6 @@ class CounterService implements Service, LeaderComponent {
   private static final Definitions.Storage SCHEDULES =
       new Definitions.Storage(
           ServiceDefinitions.prefix(STORAGE.number()),
-          STORAGE.level(),
           "this schedule",
           new Definitions.Quota(
               50, false, CounterError.TOO_MANY, "An account can have at most %d schedules."));

@@ -72,8 +72,8 @@ class CounterServiceTest {
     }
   }
 
-  /** A service takes commands once all nodes have said that they know its feature level. */
-  static void awaitCommands(CounterClient client) {
+  /** A service takes commands once its partition has a leader. */
+  private static void awaitCommands(CounterClient client) {
     await().atMost(WITHIN).until(() -> client.add("first", 0), total("first", 0)::equals);
   }
 

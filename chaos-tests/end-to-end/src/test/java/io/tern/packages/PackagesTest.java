@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /**
  * Each package from its installation to its removal, by the commands of docs/start/install.md. Each
- * also takes over the data of the first release. The class runs alone for the same reason as {@link
+ * also takes over the data of the last release. The class runs alone for the same reason as {@link
  * LaunchersTest}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -65,7 +65,7 @@ class PackagesTest {
         laptop.caller().receive("kept");
       });
       laptop.stop("TERM");
-      takeOverFirstRelease(laptop, start);
+      takeOverLastRelease(laptop, start);
       row.time(() -> laptop.run("rm tern-*.jar; test -s data/node.properties"));
     }
   }
@@ -89,7 +89,7 @@ class PackagesTest {
         laptop.caller().receive("kept");
       });
       laptop.stop("KILL");
-      takeOverFirstRelease(
+      takeOverLastRelease(
           laptop, PrintedCommands.of("README.md").block("Unpack").replaceAll(" *#.*", ""));
       row.time(() -> laptop.run(printed("Removing the archive")));
       laptop.run("test -s data/node.properties; ! command -v tern");
@@ -122,7 +122,7 @@ class PackagesTest {
       backUpByTheTimer(server, next(install), caller);
 
       server.run("systemctl stop tern");
-      writeByFirstRelease(server, "/var/lib/tern");
+      writeByLastRelease(server, "/var/lib/tern");
       server.run("chown -R tern:tern /var/lib/tern\n" + next(install));
       caller.awaitReady();
       caller.receive("old");
@@ -277,16 +277,16 @@ class PackagesTest {
     return table.getLast();
   }
 
-  private static void takeOverFirstRelease(EmptyMachine laptop, String start) {
+  private static void takeOverLastRelease(EmptyMachine laptop, String start) {
 
-    writeByFirstRelease(laptop, "data");
+    writeByLastRelease(laptop, "data");
     laptop.serve(start);
     laptop.caller().receive("old");
     laptop.stop("TERM");
   }
 
-  private static void writeByFirstRelease(EmptyMachine machine, String data) {
-    Path jar = Release.FIRST.jar();
+  private static void writeByLastRelease(EmptyMachine machine, String data) {
+    Path jar = Release.SIXTH.jar();
     machine.copy(jar, "/opt");
     machine.copy(jar.resolveSibling("lib"), "/opt");
     machine.run("rm -r " + data);

@@ -12,7 +12,6 @@ import io.tern.chaos.TernCluster;
 import io.tern.commandline.Outcome;
 import io.tern.commandline.Tern;
 import io.tern.setup.Checkout;
-import io.tern.state.FeatureLevel;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -81,9 +80,6 @@ final class PushCluster implements AutoCloseable {
                     "--delivery-ca=" + folder.resolve("ca").toAbsolutePath()));
     sns = AwsClients.client(SnsClient.builder(), cluster.endpoints().getFirst(), OWNER);
     sqs = AwsClients.client(SqsClient.builder(), cluster.endpoints().getFirst(), OWNER);
-    eventually(() ->
-        assertThat(tern("cluster", "status", "--output=json").out())
-            .containsPattern("\"logic\": ?" + FeatureLevel.newest()));
   }
 
   Outcome tern(String... words) {

@@ -23,6 +23,7 @@ import java.util.zip.CRC32;
 /** The files in one node's data folder, to be damaged or searched. */
 public final class DataFiles {
   private static final int EVERY_BYTES = 4_096;
+  private static final int LOG_HEADER_BYTES = 8;
   private static final Pattern GROUP = Pattern.compile("-([0-9a-f]{12})/current/");
 
   private static final Pattern STREAM_SEGMENT =
@@ -101,14 +102,35 @@ public final class DataFiles {
   public Map<String, String> streamSegmentChecksums() {
     Map<String, String> checksums = new TreeMap<>();
     for (Path file : streamSegments()) {
-      byte[] bytes = content(file).getBytes(StandardCharsets.ISO_8859_1);
-      CRC32 crc = new CRC32();
-      crc.update(bytes);
-      checksums.put(
-          data.relativize(file).toString(),
-          "%d bytes, CRC %08x".formatted(bytes.length, crc.getValue()));
+      checksums.put(data.relativize(file).toString(), checksum(content(file)));
     }
     return checksums;
+  }
+
+  /**
+   * The same for the checkpoints and the log entries of a partition. Opening a log may rename its
+   * last segment, cut off the zeros at its end and begin an empty one, which changes no entry.
+   */
+  public Map<String, String> checkpointAndLogChecksums(int partition) {
+    Map<String, String> checksums = new TreeMap<>();
+    for (Path file : checkpointFiles(partition, ".*")) {
+      checksums.put(data.relativize(file).toString(), checksum(content(file)));
+    }
+    for (Path log : logs(partition)) {
+      int written = Math.toIntExact(writtenBytes(log));
+      if (written > LOG_HEADER_BYTES) {
+        checksums.put(
+            log.getFileName().toString().replaceAll("inprogress_|-\\d+$", ""),
+            checksum(content(log).substring(0, written)));
+      }
+    }
+    return checksums;
+  }
+
+  private static String checksum(String content) {
+    CRC32 crc = new CRC32();
+    crc.update(content.getBytes(StandardCharsets.ISO_8859_1));
+    return "%d bytes, CRC %08x".formatted(content.length(), crc.getValue());
   }
 
   /** The segments of Raft logs and of streams that contain one of these ASCII texts. */

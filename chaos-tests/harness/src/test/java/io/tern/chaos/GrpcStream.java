@@ -46,7 +46,7 @@ public final class GrpcStream implements AutoCloseable {
     return KinesisGrpc.newBlockingStub(channel).withDeadlineAfter(1, TimeUnit.MINUTES);
   }
 
-  /** Creates the stream as soon as the cluster's level of logic allows it. */
+  /** Creates the stream as soon as the cluster takes the call. */
   public void create(int shards) {
     CreateStreamRequest request =
         CreateStreamRequest.newBuilder().setStreamName(NAME).setShardCount(shards).build();

@@ -30,7 +30,8 @@ public final class NewCheckpoints {
     }
   }
 
-  private static List<String> names(TernCluster cluster, NodeProcess node) {
+  /** The complete checkpoints that the node has. */
+  public static List<String> names(TernCluster cluster, NodeProcess node) {
     String[] all = cluster.dataOf(node).resolve("partitions/1/checkpoints").toFile().list();
     return Stream.of(Objects.requireNonNullElse(all, new String[0]))
         .filter(name -> name.matches("\\d+_\\d+"))

@@ -183,6 +183,11 @@ public final class NodeProcess {
     return running().pid();
   }
 
+  /** How much the process has worked, which tells how far a start has come. */
+  public Duration processorTime() {
+    return running().info().totalCpuDuration().orElse(Duration.ZERO);
+  }
+
   /** Path of this node's log, kept after the test. */
   public Path log() {
     return log;

@@ -133,6 +133,13 @@ public final class TernCluster implements AutoCloseable {
     return node;
   }
 
+  /** Drops a node that has never become a member, with its data. */
+  public void forget(NodeProcess node) {
+    node.end();
+    nodes.remove(node);
+    FileTrees.delete(dataOf(node));
+  }
+
   /** Where a node keeps its data. */
   public Path dataOf(NodeProcess node) {
     return dataIn(folder, node.address());

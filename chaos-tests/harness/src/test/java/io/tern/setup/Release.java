@@ -8,17 +8,22 @@ import java.util.Map;
 
 /** The released commits that tests of upgrades and rollbacks start from. */
 public enum Release {
-  FIRST("90938bb5"),
-  SECOND("2b34d369"),
-  THIRD("c0cdcc6d"),
-  FOURTH("482bce3e"),
-  FIFTH("01846112"),
-  SIXTH("3c2aeee2");
+  FIRST("90938bb5", 2),
+  FOURTH("482bce3e", 25),
+  FIFTH("01846112", 29),
+  SIXTH("3c2aeee2", 33);
 
   private final String commit;
+  private final int level;
 
-  Release(String commit) {
+  Release(String commit, int level) {
     this.commit = commit;
+    this.level = level;
+  }
+
+  /** The highest feature level that it knows. */
+  public int level() {
+    return level;
   }
 
   /** The first call on a machine builds it from the history of the repository. */

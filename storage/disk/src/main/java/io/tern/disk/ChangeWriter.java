@@ -2,7 +2,6 @@ package io.tern.disk;
 
 import io.tern.state.Bytes;
 import io.tern.state.Change;
-import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipChange;
 import io.tern.state.QueueId;
 import io.tern.state.RecipientChange;
@@ -45,14 +44,6 @@ final class ChangeWriter implements AutoCloseable {
   /** Whether the batch removes a queue, so that rows of its numbers in the database may be gone. */
   private boolean queueRemoved;
 
-  /** Negative until it is needed. */
-  private int logic = -1;
-
-  /** Whether the batch raises the level, so that it may hold rows of the level before. */
-  private boolean levelRose;
-
-  private boolean deduplicationIsEmpty;
-
   /** Of the pieces of this entry that are written already. */
   private long earlyBytes;
 
@@ -89,7 +80,6 @@ final class ChangeWriter implements AutoCloseable {
   void clear() {
     batch.clear();
     queueRemoved = false;
-    levelRose = false;
   }
 
   void applied(AppliedIndex applied) throws RocksDBException {
@@ -132,27 +122,16 @@ final class ChangeWriter implements AutoCloseable {
       }
       case Change.MessageRemoved removed -> remove(removed.queue(), removed.number());
       case Change.MessagesExpired expired -> deleteUpTo(expired.queue(), expired.upTo());
-      case Change.QueuePurged purged -> {
-        deleteUpTo(purged.queue(), purged.upTo());
-        deleteQueue(Table.DEDUPLICATION, purged.queue());
-      }
+      case Change.QueuePurged purged -> deleteUpTo(purged.queue(), purged.upTo());
       case Change.QueueRemoved removed -> {
         deleteQueue(Table.MESSAGES, removed.queue());
         deleteQueue(Table.DELIVERIES, removed.queue());
-        deleteQueue(Table.DEDUPLICATION, removed.queue());
         queueRemoved = true;
       }
-      case Change.DeduplicationRemembered send -> {
-        if (!hasIndexRows()) {
-          RowCodec.putSend(value.clear(), send);
-          putMessageRow(Table.DEDUPLICATION, send.queue(), send.number());
-        }
-      }
-      case Change.DeduplicationForgotten forgotten ->
-          deleteUpTo(Table.DEDUPLICATION, forgotten.queue(), forgotten.upTo());
       case Change.MessageParked parked -> park(open, parked);
       case Change.ServiceChange ofService -> put(ofService);
-      // The image and the index hold settings, attempts and tasks.
+      // The image and the index hold settings, deduplication IDs, attempts and tasks.
+      case Change.DeduplicationRemembered _, Change.DeduplicationForgotten _ -> {}
       case Change.QueueInstalled _ -> {}
       case Change.AttemptRemembered _ -> {}
       case Change.MoveTaskChanged _ -> {}
@@ -198,17 +177,11 @@ final class ChangeWriter implements AutoCloseable {
             room(MessageRowCodec.bytes(stored.group(), reference)), stored, reference);
         putMessageRow(Table.MESSAGES, stored.queue(), stored.number());
       }
-      case TopicChange.PublishRemembered publish -> {
-        if (!hasIndexRows()) {
-          RowCodec.putPublish(value.clear(), publish);
-          putTopicRow(Table.DEDUPLICATION, publish.topic(), publish.number());
-        }
-      }
-      case TopicChange.PublishesForgotten forgotten ->
-          deleteUpTo(Table.DEDUPLICATION, forgotten.topic(), forgotten.upTo());
       // Bodies stay for the queues that hold notifications of them.
-      case TopicChange.TopicRemoved removed -> deleteTopic(Table.DEDUPLICATION, removed.topic());
-      // The image alone holds settings and replays, and what is noted to forget bodies.
+      case TopicChange.TopicRemoved _ -> {}
+      // The image and the index hold settings, deduplication IDs, replays, and what is noted to
+      // forget bodies.
+      case TopicChange.PublishRemembered _, TopicChange.PublishesForgotten _ -> {}
       case TopicChange.TopicInstalled _ -> {}
       case TopicChange.ReplayChanged _, TopicChange.ReplayRemoved _ -> {}
       case TopicChange.BodiesChecked _ -> {}
@@ -310,11 +283,7 @@ final class ChangeWriter implements AutoCloseable {
         putMeta(Keys.MetaRow.CLOCK);
       }
       // The image alone holds the level and the counters.
-      case Change.LogicAdvanced advanced -> {
-        logic = advanced.level();
-        levelRose = true;
-      }
-      case Change.NumbersSkipped _ -> {}
+      case Change.LogicAdvanced _, Change.NumbersSkipped _ -> {}
       case Change.OutboxAppended appended ->
           batch.put(
               database.family(Table.OUTBOX),
@@ -331,14 +300,6 @@ final class ChangeWriter implements AutoCloseable {
               Keys.inbox(advanced.source()),
               RowCodec.inbox(advanced.number()));
     }
-  }
-
-  /** The machine then stores what it remembers of sends itself. */
-  private boolean hasIndexRows() {
-    if (logic < 0) {
-      logic = ImageReader.partitionLogic(database);
-    }
-    return FeatureLevel.INDEX_ROWS.in(logic);
   }
 
   private void putMessageRow(Table table, QueueId queue, long number) throws RocksDBException {
@@ -383,18 +344,8 @@ final class ChangeWriter implements AutoCloseable {
   }
 
   private void deleteRange(Table table, byte[] from, byte[] to) throws RocksDBException {
-    if (table != Table.DEDUPLICATION || mayHaveDeduplicationRows()) {
-      batch.deleteRange(database.family(table), from, to);
-      rangesDeleted.add(table);
-    }
-  }
-
-  /** From level 28 the table gets no rows. Range deletes in it would only cause flushes. */
-  private boolean mayHaveDeduplicationRows() {
-    if (!deduplicationIsEmpty && hasIndexRows() && !levelRose) {
-      deduplicationIsEmpty = database.isEmpty(Table.DEDUPLICATION);
-    }
-    return !deduplicationIsEmpty;
+    batch.deleteRange(database.family(table), from, to);
+    rangesDeleted.add(table);
   }
 
   private void putMeta(Keys.MetaRow row) throws RocksDBException {

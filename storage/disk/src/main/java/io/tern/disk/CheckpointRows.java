@@ -2,11 +2,14 @@ package io.tern.disk;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.tern.proto.rows.ImageHead;
 import io.tern.state.Bytes;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
@@ -52,6 +55,31 @@ public final class CheckpointRows {
     } catch (RocksDBException e) {
       throw new DamagedCheckpoint(checkpoint, "the rows of its services cannot be read", e);
     }
+  }
+
+  /**
+   * The feature level in a checkpoint of the catalogue.
+   *
+   * @throws DamagedCheckpoint if it cannot be read
+   */
+  public static int catalogueLevel(Path checkpoint) {
+    int[] level = {0};
+    try {
+      read(
+          checkpoint,
+          Table.IMAGE,
+          (open, family) -> {
+            byte[] head =
+                Objects.requireNonNullElse(open.get(family, Keys.imageHead()), new byte[0]);
+            level[0] =
+                RowCodec.parse(ImageHead.parser(), ByteBuffer.wrap(head), "image head")
+                    .getCatalogue()
+                    .getLogic();
+          });
+    } catch (RocksDBException e) {
+      throw new DamagedCheckpoint(checkpoint, "its state image cannot be read", e);
+    }
+    return level[0];
   }
 
   /** Does nothing if the checkpoint lacks the table. */

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The parts that commands, replies and rows share, to and from Protobuf. Used by the codecs. */
-final class CommonCodec {
+public final class CommonCodec {
 
   static ByteString bytes(Bytes bytes) {
     return UnsafeByteOperations.unsafeWrap(bytes.array());
@@ -41,7 +41,7 @@ final class CommonCodec {
     return names.stream().map(CommonCodec::name).toList();
   }
 
-  static List<QueueName> namesOf(List<io.tern.proto.log.QueueName> words) {
+  public static List<QueueName> namesOf(List<io.tern.proto.log.QueueName> words) {
     return words.stream().map(CommonCodec::name).toList();
   }
 
@@ -112,7 +112,7 @@ final class CommonCodec {
     return words;
   }
 
-  static List<Delivery> deliveriesOf(List<io.tern.proto.log.Delivery> words) {
+  public static List<Delivery> deliveriesOf(List<io.tern.proto.log.Delivery> words) {
     List<Delivery> deliveries = new ArrayList<>(words.size());
     for (io.tern.proto.log.Delivery delivery : words) {
       deliveries.add(

@@ -1,6 +1,9 @@
 package io.tern.disk;
 
+import static io.tern.disk.RowPages.requireCount;
+
 import io.tern.disk.Keys.ImageKey;
+import io.tern.disk.migration.OldLists;
 import io.tern.proto.rows.CatalogueHead;
 import io.tern.proto.rows.DeletionsChunk;
 import io.tern.proto.rows.ImageHead;
@@ -18,6 +21,7 @@ import io.tern.state.TopicId;
 import io.tern.state.catalogue.MembershipImage;
 import io.tern.state.crossing.CrossingImage;
 import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.index.IndexHead;
 import io.tern.state.queue.QueueImage;
 import io.tern.state.topic.TopicImage;
 import io.tern.state.topic.TopicsImage;
@@ -54,28 +58,19 @@ final class ImageReader {
                 .image(RowCodec.parse(ImageHead.parser(), ByteBuffer.wrap(head), "image head")));
   }
 
-  /** The level of a data partition at its last checkpoint; 0 without one. */
-  static int partitionLogic(Database database) {
-    byte[] head = database.get(Table.IMAGE, Keys.imageHead());
-    return head == null
-        ? 0
-        : RowCodec.parse(ImageHead.parser(), ByteBuffer.wrap(head), "image head")
-            .getPartition()
-            .getLogic();
-  }
-
   private MachineImage image(ImageHead head) {
     EntryTime clock = new EntryTime(head.getQueueMillis(), head.getWallMillis());
     CrossingImage crossing = crossing(head);
     return switch (head.getMachineCase()) {
       case PARTITION -> {
-        requireOwners();
+        new OldTables(database).requireOwners();
+        boolean hasTimes = OldLists.headsHaveTimes(head.getPartition().getLogic());
         yield new PartitionImage(
             clock,
             head.getRetentionMillis(),
             head.getHash(),
-            RowPages.list("queues", head.getPartition().getQueues(), this::queues),
-            topics(head.getPartition()),
+            RowPages.list("queues", head.getPartition().getQueues(), () -> queues(hasTimes)),
+            topics(head.getPartition(), hasTimes),
             crossing,
             head.getPartition().getLogic(),
             head.getPartition().getSkippedNumbers() + 1,
@@ -91,23 +86,7 @@ final class ImageReader {
     };
   }
 
-  /** Every send is remembered by a queue or topic that the image knows. */
-  private void requireOwners() {
-    database.walk(
-        Table.DEDUPLICATION,
-        Database.NEXT,
-        (key, _) -> {
-          QueueId owner = Keys.queueOf(key);
-          if (database.get(Table.IMAGE, Keys.imageQueue(owner)) == null
-              && database.get(Table.IMAGE, Keys.imageTopic(new TopicId(owner.number()))) == null) {
-            throw new UnreadableBytes(
-                "The image does not know " + owner + ", which has deduplication rows.");
-          }
-          return Keys.afterQueue(owner);
-        });
-  }
-
-  private RowPages.Pages<QueueImage> queues() {
+  private RowPages.Pages<QueueImage> queues(boolean hasTimes) {
     long[] from = {0};
     return () -> {
       List<QueueImage> page = new ArrayList<>();
@@ -118,7 +97,7 @@ final class ImageReader {
               switch (Keys.imageKey(key)) {
                 case ImageKey.Queue(QueueId id) when page.size() < PAGE -> {
                   QueueImageRow row = RowCodec.parse(QueueImageRow.parser(), value, "queue image");
-                  page.add(new QueueImageReader(database, id, row).image());
+                  page.add(queue(id, row, hasTimes));
                   from[0] = id.number() + 1;
                   yield Keys.imageQueue(new QueueId(from[0]));
                 }
@@ -131,7 +110,26 @@ final class ImageReader {
     };
   }
 
-  private TopicsImage topics(PartitionHead partition) {
+  private QueueImage queue(QueueId id, QueueImageRow row, boolean hasTimes) {
+    OldLists old = new OldLists(new OldTables(database), id, row);
+    return new QueueImage(
+        id,
+        row.getVersion(),
+        CommonCodec.settings(row.getSettings()),
+        row.getNextNumber(),
+        row.getPurgedAtMillis(),
+        old.ready(),
+        old.touched(),
+        old.sentMarks(),
+        old.groups(),
+        old.delayed(),
+        old.sends(),
+        old.attempts(),
+        row.getTasksList().stream().map(MoveCodec::task).toList(),
+        new IndexHead(CommonCodec.bytes(row.getHead()), hasTimes, row.getLastUnboundedSend()));
+  }
+
+  private TopicsImage topics(PartitionHead partition, boolean hasTimes) {
     if (!partition.hasTopics()) {
       return TopicsImage.EMPTY;
     }
@@ -140,10 +138,10 @@ final class ImageReader {
         words.getCheckedMillis(),
         words.getCheckedUpTo(),
         words.getFreshBody(),
-        RowPages.list("topics", words.getTopics(), this::topics));
+        RowPages.list("topics", words.getTopics(), () -> topicPages(hasTimes)));
   }
 
-  private RowPages.Pages<TopicImage> topics() {
+  private RowPages.Pages<TopicImage> topicPages(boolean hasTimes) {
     long[] from = {0};
     return () -> {
       List<TopicBeingRead> page = new ArrayList<>();
@@ -167,7 +165,7 @@ final class ImageReader {
                 }
                 default -> null;
               });
-      return page.stream().map(topic -> topic.image(database)).toList();
+      return page.stream().map(topic -> topic.image(database, hasTimes)).toList();
     };
   }
 
@@ -245,12 +243,5 @@ final class ImageReader {
                 .computeIfAbsent(Keys.destinationOf(key), _ -> new ArrayList<>())
                 .add(new OutboxEntry(Keys.outboxNumberOf(key), RowCodec.outbox(value))));
     return waiting;
-  }
-
-  static void requireCount(String what, long promised, long found) {
-    if (promised != found) {
-      throw new UnreadableBytes(
-          "The image expects " + promised + " " + what + ", the rows hold " + found + ".");
-    }
   }
 }

@@ -1,6 +1,5 @@
 package io.tern.disk;
 
-import io.tern.disk.Keys.ImageList;
 import io.tern.proto.rows.CatalogueHead;
 import io.tern.proto.rows.DeletionsChunk;
 import io.tern.proto.rows.ImageHead;
@@ -12,7 +11,6 @@ import io.tern.state.CatalogueImage;
 import io.tern.state.EntryTime;
 import io.tern.state.MachineImage;
 import io.tern.state.PartitionImage;
-import io.tern.state.QueueId;
 import io.tern.state.catalogue.SigningKey;
 import io.tern.state.crossing.CrossingImage;
 import io.tern.state.queue.MoveTask;
@@ -20,25 +18,16 @@ import io.tern.state.queue.QueueImage;
 import io.tern.state.service.ServiceImage;
 import io.tern.state.topic.TopicImage;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 import org.rocksdb.RocksDBException;
 
 /**
- * Writes a machine's index into the rows of {@link Table#IMAGE}: one head, one row for each queue,
- * long lists in chunks. Definitions, what waits in outboxes and remembered sends have rows of their
- * own and are not repeated, only counted. Used by {@link PartitionStore} for a checkpoint.
+ * Writes a machine's image into the rows of {@link Table#IMAGE}: one head, and one row for each
+ * queue and topic. Definitions and what waits in outboxes have rows of their own, and are only
+ * counted.
  */
 final class IndexImage {
-
-  /** Elements of one chunk; at the widest a chunk is then below 1 MiB. */
-  static final int CHUNK_ELEMENTS = 16_384;
-
-  /** The same where elements carry a name of up to 128 bytes. */
-  static final int CHUNK_NAMED = 4_096;
-
-  /** Receive attempts of one chunk, each with up to ten messages. */
-  static final int CHUNK_ATTEMPTS = 1_024;
 
   /** Deletions of one chunk; a name is at most 200 bytes or so. */
   static final int CHUNK_DELETIONS = 2_048;
@@ -142,66 +131,38 @@ final class IndexImage {
   }
 
   private static void write(QueueImage queue, RowSink sink) throws RocksDBException {
+    requireNoLists(
+        queue.queue(),
+        queue.ready(),
+        queue.touched(),
+        queue.sentMarks(),
+        queue.groups(),
+        queue.delayed(),
+        queue.deduplication(),
+        queue.attempts());
     sink.put(Keys.imageQueue(queue.queue()), row(queue).toByteArray());
-    Chunks chunks = new Chunks(queue.queue(), sink);
-    chunks.put(ImageList.READY, queue.ready(), CHUNK_ELEMENTS, ImageChunks::ready);
-    chunks.put(ImageList.TOUCHED, queue.touched(), CHUNK_NAMED, TouchedChunks::write);
-    chunks.put(ImageList.SENT_MARKS, queue.sentMarks(), CHUNK_ELEMENTS, ImageChunks::sentMarks);
-    chunks.putGroups(queue.groups());
-    chunks.put(ImageList.DELAYED, queue.delayed(), CHUNK_ELEMENTS, ImageChunks::delayed);
-    chunks.put(ImageList.ATTEMPTS, queue.attempts(), CHUNK_ATTEMPTS, ImageChunks::attempts);
+  }
+
+  /** Only a complete image lists messages, and a checkpoint would lose them. */
+  static void requireNoLists(Object owner, List<?>... lists) {
+    if (!Arrays.stream(lists).allMatch(List::isEmpty)) {
+      throw new IllegalArgumentException("The index of " + owner + " is not in rows.");
+    }
   }
 
   private static QueueImageRow row(QueueImage queue) {
-    long groupMessages = 0;
-    for (QueueImage.GroupImage group : queue.groups()) {
-      groupMessages += group.numbers().size();
-    }
     QueueImageRow.Builder row =
         QueueImageRow.newBuilder()
             .setVersion(queue.version())
             .setSettings(CommonCodec.settings(queue.settings()))
             .setNextNumber(queue.nextNumber())
             .setPurgedAtMillis(queue.purgedAtMillis())
-            .setReadyRanges(queue.ready().size())
-            .setTouchedMessages(queue.touched().size())
-            .setSentMarks(queue.sentMarks().size())
-            .setGroups(queue.groups().size())
-            .setGroupMessages(groupMessages)
-            .setDelayedMessages(queue.delayed().size())
-            .setDeduplication(queue.deduplication().size())
-            .setAttempts(queue.attempts().size())
-            .setHead(CommonCodec.bytes(queue.head()));
+            .setHead(CommonCodec.bytes(queue.head().roots()))
+            .setLastUnboundedSend(queue.head().lastUnboundedSend());
     for (MoveTask task : queue.tasks()) {
       row.addTasks(MoveCodec.task(task));
     }
     return row.build();
-  }
-
-  /** Puts the lists of one queue, a chunk at a time. */
-  private record Chunks(QueueId queue, RowSink sink) {
-
-    <E> void put(ImageList kind, List<E> list, int size, Function<List<E>, byte[]> bytes)
-        throws RocksDBException {
-      int chunk = 0;
-      List<E> part = new ArrayList<>(Math.min(size, list.size()));
-      for (E element : list) {
-        part.add(element);
-        if (part.size() == size) {
-          sink.put(Keys.imageChunk(queue, kind, chunk++), bytes.apply(part));
-          part.clear();
-        }
-      }
-      if (!part.isEmpty()) {
-        sink.put(Keys.imageChunk(queue, kind, chunk), bytes.apply(part));
-      }
-    }
-
-    void putGroups(List<QueueImage.GroupImage> groups) throws RocksDBException {
-      int[] chunk = {0};
-      GroupChunks.write(
-          groups, bytes -> sink.put(Keys.imageChunk(queue, ImageList.GROUPS, chunk[0]++), bytes));
-    }
   }
 
   /** The list in parts of that many elements; no part of an empty list. */

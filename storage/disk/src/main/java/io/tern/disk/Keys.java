@@ -46,22 +46,6 @@ final class Keys {
     }
   }
 
-  /** The lists of a queue's image; their numbers are never reused. */
-  enum ImageList {
-    READY(1),
-    TOUCHED(2),
-    SENT_MARKS(3),
-    GROUPS(4),
-    DELAYED(5),
-    ATTEMPTS(6);
-
-    private final byte list;
-
-    ImageList(int list) {
-      this.list = (byte) list;
-    }
-  }
-
   /** The lists of a topic's image; their numbers are never reused. */
   enum TopicList {
     ARCHIVE_MARKS(1),
@@ -181,11 +165,11 @@ final class Keys {
     return ByteBuffer.allocate(IMAGE_QUEUE_BYTES).put(IMAGE_QUEUE).putLong(queue.number()).array();
   }
 
-  static byte[] imageChunk(QueueId queue, ImageList list, int chunk) {
+  static byte[] imageChunk(QueueId queue, byte list, int chunk) {
     return ByteBuffer.allocate(IMAGE_QUEUE_BYTES + 1 + Integer.BYTES)
         .put(IMAGE_QUEUE)
         .putLong(queue.number())
-        .put(list.list)
+        .put(list)
         .putInt(chunk)
         .array();
   }
@@ -226,7 +210,7 @@ final class Keys {
 
     record Queue(QueueId queue) implements ImageKey {}
 
-    record Chunk(QueueId queue, ImageList list) implements ImageKey {}
+    record Chunk(QueueId queue) implements ImageKey {}
 
     record Deletions() implements ImageKey {}
 
@@ -246,7 +230,7 @@ final class Keys {
         QueueId queue = new QueueId(key.getLong(1));
         yield key.limit() == IMAGE_QUEUE_BYTES
             ? new ImageKey.Queue(queue)
-            : new ImageKey.Chunk(queue, imageList(key.get(IMAGE_QUEUE_BYTES)));
+            : new ImageKey.Chunk(queue);
       }
       case IMAGE_TOPIC -> {
         TopicId topic = new TopicId(key.getLong(1));
@@ -256,15 +240,6 @@ final class Keys {
       }
       default -> throw new UnreadableBytes("An image row of the unknown kind " + key.get(0) + ".");
     };
-  }
-
-  private static ImageList imageList(byte number) {
-    for (ImageList list : ImageList.values()) {
-      if (list.list == number) {
-        return list;
-      }
-    }
-    throw new UnreadableBytes("An image row of the unknown list " + number + ".");
   }
 
   private static TopicList topicList(byte number) {

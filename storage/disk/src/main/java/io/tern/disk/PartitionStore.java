@@ -189,6 +189,7 @@ public final class PartitionStore implements AutoCloseable {
     writer.applied(entry);
     WriteBatch batch = writer.batch();
     batch.deleteRange(database.family(Table.IMAGE), Keys.imageHead(), Keys.afterImage());
+    new OldTables(database).deleteSends(batch, space);
     IndexImage.write(
         image,
         (key, value) -> {

@@ -11,7 +11,6 @@ import io.tern.state.EntryTime;
 import io.tern.state.MessageId;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
-import io.tern.state.TopicChange;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.ServiceCrossing;
@@ -28,7 +27,7 @@ import java.util.List;
  * entry (message, delivery, applied, clock) are written by hand into a reused buffer: same bytes as
  * the generated classes would write, without their objects.
  */
-final class RowCodec {
+public final class RowCodec {
 
   // A field's tag is its number times 8 plus its wire type.
   private static final int FIXED_64 = 1;
@@ -80,22 +79,6 @@ final class RowCodec {
     ByteBuffer in = little(ByteBuffer.wrap(row));
     EntryTime time = new EntryTime(takeLong(in, 1, "clock"), takeLong(in, 2, "clock"));
     return new Clock(time, takeLong(in, 3, "clock"));
-  }
-
-  static void putSend(ByteBuffer out, Change.DeduplicationRemembered send) {
-    putSend(out, send.deduplication(), send.atMillis());
-  }
-
-  private static void putSend(ByteBuffer out, Deduplication deduplication, long atMillis) {
-    putLong(out, 1, deduplication.keyHigh());
-    putLong(out, 2, deduplication.keyLow());
-    putLong(out, 3, deduplication.id().high());
-    putLong(out, 4, deduplication.id().low());
-    putLong(out, 5, atMillis);
-  }
-
-  static void putPublish(ByteBuffer out, TopicChange.PublishRemembered publish) {
-    putSend(out, publish.deduplication(), publish.atMillis());
   }
 
   static RememberedSend send(long number, ByteBuffer row) {
@@ -202,7 +185,7 @@ final class RowCodec {
         row.getModifiedMillis());
   }
 
-  static <M> M parse(Parser<M> parser, ByteBuffer row, String what) {
+  public static <M> M parse(Parser<M> parser, ByteBuffer row, String what) {
     int bytes = row.remaining();
     try {
       return parser.parseFrom(row);

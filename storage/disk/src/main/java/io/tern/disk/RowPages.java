@@ -8,13 +8,13 @@ import java.util.function.Supplier;
 
 /**
  * Elements that are read page by page while somebody goes through them, and counted: as many must
- * come as the image promises. Used by {@link ImageReader}.
+ * come as the image promises.
  */
-final class RowPages<E> implements Iterator<E> {
+public final class RowPages<E> implements Iterator<E> {
 
   /** Reads the next page; an empty one is the end. */
   @FunctionalInterface
-  interface Pages<E> {
+  public interface Pages<E> {
     List<E> next();
   }
 
@@ -33,10 +33,17 @@ final class RowPages<E> implements Iterator<E> {
   }
 
   /** A list that begins to read anew each time. */
-  static <E> List<E> list(String what, long promised, Supplier<Pages<E>> pages) {
+  public static <E> List<E> list(String what, long promised, Supplier<Pages<E>> pages) {
     return promised == 0
         ? List.of()
         : new Listing<>((int) promised, () -> new RowPages<>(what, promised, pages.get()));
+  }
+
+  public static void requireCount(String what, long promised, long found) {
+    if (promised != found) {
+      throw new UnreadableBytes(
+          "The image expects " + promised + " " + what + ", the rows hold " + found + ".");
+    }
   }
 
   @Override
@@ -47,7 +54,7 @@ final class RowPages<E> implements Iterator<E> {
       place = 0;
       if (page.isEmpty()) {
         ended = true;
-        ImageReader.requireCount(what, promised, found);
+        requireCount(what, promised, found);
       }
     }
     return !ended;

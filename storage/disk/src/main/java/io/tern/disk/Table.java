@@ -25,8 +25,8 @@ public enum Table {
   BODIES("bodies"),
 
   /**
-   * {@code queue or topic 8 bytes, number 8 bytes -> DeduplicationRow}; what a FIFO queue or a FIFO
-   * topic remembers from before it had rows in {@link #INDEX}. No queue has the number of a topic.
+   * {@code queue or topic 8 bytes, number 8 bytes -> DeduplicationRow}; what FIFO queues and topics
+   * remembered below level 28. See {@link OldTables}. No queue has the number of a topic.
    */
   DEDUPLICATION("deduplication"),
 
@@ -50,10 +50,10 @@ public enum Table {
 
   /**
    * What a checkpoint keeps of the index and no other table holds: {@code 1 -> ImageHead}, {@code
-   * 2, queue 8 bytes -> QueueImageRow}, {@code 2, queue 8 bytes, list 1 byte, chunk 4 bytes -> a
-   * chunk}, {@code 3, chunk 4 bytes -> DeletionsChunk}, {@code 4, topic 8 bytes -> TopicImageRow},
-   * {@code 4, topic 8 bytes, list 1 byte, chunk 4 bytes -> a chunk}, {@code 5, service 4 bytes,
-   * chunk 4 bytes -> a chunk}.
+   * 2, queue 8 bytes -> QueueImageRow}, in old checkpoints {@code 2, queue 8 bytes, list 1 byte,
+   * chunk 4 bytes -> a chunk}, {@code 3, chunk 4 bytes -> DeletionsChunk}, {@code 4, topic 8 bytes
+   * -> TopicImageRow}, {@code 4, topic 8 bytes, list 1 byte, chunk 4 bytes -> a chunk}, {@code 5,
+   * service 4 bytes, chunk 4 bytes -> a chunk}.
    */
   IMAGE("image"),
 

@@ -1,9 +1,11 @@
 package io.tern.disk;
 
 import io.tern.disk.Keys.TopicList;
+import io.tern.disk.migration.OldLists;
 import io.tern.proto.rows.TopicImageRow;
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;
+import io.tern.state.index.IndexHead;
 import io.tern.state.queue.QueueImage.SentMark;
 import io.tern.state.topic.Replay;
 import io.tern.state.topic.TopicImage;
@@ -31,19 +33,18 @@ final class TopicBeingRead {
 
   void chunk(TopicList list, ByteBuffer value) {
     switch (list) {
-      case ARCHIVE_MARKS -> ImageChunks.sentMarks(value, archiveMarks);
+      case ARCHIVE_MARKS -> OldLists.sentMarks(value, archiveMarks);
       case HOLDERS -> TopicImages.holders(value, holders);
       case REPLAYS -> TopicImages.replays(value, replays);
     }
   }
 
-  TopicImage image(Database database) {
-    ImageReader.requireCount(
-        "archive marks of " + topic, row.getArchiveMarks(), archiveMarks.size());
-    ImageReader.requireCount("holders of " + topic, row.getHolders(), holders.size());
-    ImageReader.requireCount(
+  TopicImage image(Database database, boolean hasTimes) {
+    RowPages.requireCount("archive marks of " + topic, row.getArchiveMarks(), archiveMarks.size());
+    RowPages.requireCount("holders of " + topic, row.getHolders(), holders.size());
+    RowPages.requireCount(
         "holders' marks of " + topic, row.getHolderMarks(), TopicImages.marks(holders));
-    ImageReader.requireCount("replays of " + topic, row.getReplays(), replays.size());
+    RowPages.requireCount("replays of " + topic, row.getReplays(), replays.size());
     return new TopicImage(
         topic,
         row.getVersion(),
@@ -55,9 +56,12 @@ final class TopicBeingRead {
         archiveMarks,
         holders,
         // Rows of what is remembered are keyed alike, and no queue has the number of a topic.
-        QueueImageReader.sends(
-            database, new QueueId(topic.number()), topic.toString(), row.getPublishes()),
+        OldLists.sends(
+            new OldTables(database),
+            new QueueId(topic.number()),
+            topic.toString(),
+            row.getPublishes()),
         replays,
-        CommonCodec.bytes(row.getHead()));
+        new IndexHead(CommonCodec.bytes(row.getHead()), hasTimes, row.getLastUnboundedSend()));
   }
 }

@@ -8,7 +8,6 @@ import io.tern.proto.rows.TopicImageRow;
 import io.tern.proto.rows.TopicsHead;
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;
-import io.tern.state.queue.QueueImage.SentMark;
 import io.tern.state.topic.Replay;
 import io.tern.state.topic.TopicImage;
 import io.tern.state.topic.TopicImage.BodyMark;
@@ -20,8 +19,8 @@ import java.util.List;
 import org.rocksdb.RocksDBException;
 
 /**
- * What an image tells of topics, to and from its rows. What a topic remembers of publishes has rows
- * of its own and is only counted. Used by {@link IndexImage} and by {@link TopicBeingRead}.
+ * What an image tells of topics, to and from its rows. Used by {@link IndexImage} and by {@link
+ * TopicBeingRead}.
  */
 final class TopicImages {
 
@@ -41,13 +40,9 @@ final class TopicImages {
 
   static void write(TopicImage topic, RowSink sink) throws RocksDBException {
     TopicId id = topic.topic();
+    IndexImage.requireNoLists(id, topic.archiveMarks(), topic.publishes());
     sink.put(Keys.imageTopic(id), row(topic).toByteArray());
     int chunk = 0;
-    for (List<SentMark> marks : IndexImage.parts(topic.archiveMarks(), IndexImage.CHUNK_ELEMENTS)) {
-      sink.put(
-          Keys.imageTopicChunk(id, TopicList.ARCHIVE_MARKS, chunk++), ImageChunks.sentMarks(marks));
-    }
-    chunk = 0;
     for (List<Holder> holders : IndexImage.parts(topic.holders(), CHUNK_HOLDERS)) {
       sink.put(Keys.imageTopicChunk(id, TopicList.HOLDERS, chunk++), holders(holders));
     }
@@ -65,12 +60,11 @@ final class TopicImages {
             .setFirstBody(topic.firstBody())
             .setArchivedFrom(topic.archivedFrom())
             .setArchivedSinceMillis(topic.archivedSinceMillis())
-            .setArchiveMarks(topic.archiveMarks().size())
             .setHolders(topic.holders().size())
             .setHolderMarks(marks(topic.holders()))
-            .setPublishes(topic.publishes().size())
             .setReplays(topic.replays().size())
-            .setHead(CommonCodec.bytes(topic.head()));
+            .setHead(CommonCodec.bytes(topic.head().roots()))
+            .setLastUnboundedSend(topic.head().lastUnboundedSend());
     if (topic.settings() != null) {
       row.setSettings(TopicCodec.settings(topic.settings()));
     }

@@ -5,17 +5,14 @@ import io.tern.state.Arrival;
 import io.tern.state.CatalogueImage;
 import io.tern.state.Change.MessageHidden;
 import io.tern.state.EntryTime;
-import io.tern.state.FeatureLevel;
 import io.tern.state.MachineImage;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
 import io.tern.state.QueueId;
 import io.tern.state.crossing.CrossingImage;
 import io.tern.state.crossing.OutboxEntry;
-import io.tern.state.queue.Numbers;
 import io.tern.state.queue.QueueImage;
 import io.tern.state.queue.QueueImage.MessageRange;
-import io.tern.state.queue.QueueImage.RememberedSend;
 import io.tern.state.queue.QueueImage.TouchedMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +30,6 @@ public final class IndexFromRows {
 
   private final EntryTime clock;
   private final Map<QueueId, QueueRows> queues = new TreeMap<>();
-  private final Map<QueueId, List<RememberedSend>> sends = new TreeMap<>();
   private final DefinitionRows definitions;
   private final TopicRows topics;
   private final Map<PartitionId, List<OutboxEntry>> outboxes;
@@ -54,22 +50,9 @@ public final class IndexFromRows {
     EntryTime clock = clockRow == null ? EntryTime.ZERO : RowCodec.clock(clockRow).time();
     IndexFromRows index = new IndexFromRows(clock, database);
     index.readMessages(database);
-    index.sends.putAll(sendRows(database));
     database.scan(
         Table.INBOX, (key, value) -> index.inboxes.put(Keys.sourceOf(key), RowCodec.inbox(value)));
     return index;
-  }
-
-  /** What FIFO queues and topics remember of sends, in order of queue and number. */
-  static Map<QueueId, List<RememberedSend>> sendRows(Database database) {
-    Map<QueueId, List<RememberedSend>> sends = new TreeMap<>();
-    database.scan(
-        Table.DEDUPLICATION,
-        (key, value) ->
-            sends
-                .computeIfAbsent(Keys.queueOf(key), _ -> new ArrayList<>())
-                .add(RowCodec.send(Keys.numberOf(key), value)));
-    return sends;
   }
 
   private void readMessages(Database database) {
@@ -103,13 +86,8 @@ public final class IndexFromRows {
     switch (image) {
       case PartitionImage partition -> {
         compare("clock", partition.clock(), clock, different);
-        Map<QueueId, List<RememberedSend>> publishes = new TreeMap<>(sends);
-        if (FeatureLevel.INDEX_ROWS.in(partition.logic())) {
-          takeSendsFrom(partition, publishes);
-        }
-        compareQueues(partition.queues(), publishes, different);
-        different.addAll(topics.differences(partition.topics().topics(), publishes));
-        publishes.keySet().forEach(id -> different.add(id + " has sends and is not in the image"));
+        compareQueues(partition.queues(), different);
+        different.addAll(topics.differences(partition.topics().topics()));
         compareCrossing(partition.crossing(), different);
       }
       case CatalogueImage catalogue -> {
@@ -124,21 +102,7 @@ public final class IndexFromRows {
     return different.subList(0, Math.min(TOLD_DIFFERENCES, different.size()));
   }
 
-  /** Only the index itself has them, so there is nothing to compare. */
-  private static void takeSendsFrom(
-      PartitionImage image, Map<QueueId, List<RememberedSend>> sends) {
-    image.queues().forEach(queue -> sends.put(queue.queue(), queue.deduplication()));
-    image
-        .topics()
-        .topics()
-        .forEach(topic -> sends.put(new QueueId(topic.topic().number()), topic.publishes()));
-  }
-
-  /** Takes the sends of the queues out; the others are of topics. */
-  private void compareQueues(
-      List<QueueImage> images,
-      Map<QueueId, List<RememberedSend>> onlySends,
-      List<String> different) {
+  private void compareQueues(List<QueueImage> images, List<String> different) {
     Map<QueueId, QueueRows> onlyRows = new TreeMap<>(queues);
     for (QueueImage image : images) {
       String queue = image.queue().toString();
@@ -153,12 +117,6 @@ public final class IndexFromRows {
         compare(queue + " touched", image.touched(), rows.touched, different);
         compare(queue + " groups", groups(image), rows.readyByGroup(), different);
       }
-      List<RememberedSend> remembered = onlySends.remove(image.queue());
-      compare(
-          queue + " deduplication",
-          image.deduplication(),
-          remembered == null ? List.of() : remembered,
-          different);
       if (rows.lastNumber >= image.nextNumber()) {
         different.add(queue + " has a row beyond the next number " + image.nextNumber());
       }
@@ -167,10 +125,10 @@ public final class IndexFromRows {
   }
 
   /** The messages of each group that has some; the order of groups is not in the rows. */
-  private static Map<String, Numbers> groups(QueueImage image) {
-    Map<String, Numbers> groups = new TreeMap<>();
+  private static Map<String, List<Long>> groups(QueueImage image) {
+    Map<String, List<Long>> groups = new TreeMap<>();
     for (QueueImage.GroupImage group : image.groups()) {
-      if (group.numbers().size() > 0) {
+      if (!group.numbers().isEmpty()) {
         groups.put(group.group(), group.numbers());
       }
     }
@@ -204,8 +162,8 @@ public final class IndexFromRows {
   private static final class QueueRows {
     private final List<MessageRange> ready = new ArrayList<>();
     private final List<TouchedMessage> touched = new ArrayList<>();
-    private final Map<String, Numbers.Growing> readyGroups = new TreeMap<>();
-    private final Map<String, Numbers.Growing> allGroups = new TreeMap<>();
+    private final Map<String, List<Long>> readyGroups = new TreeMap<>();
+    private final Map<String, List<Long>> allGroups = new TreeMap<>();
     private long lastNumber;
 
     void add(long number, Trace trace, @Nullable MessageHidden delivery, EntryTime clock) {
@@ -265,22 +223,16 @@ public final class IndexFromRows {
           .toList();
     }
 
-    Map<String, Numbers> readyByGroup() {
-      return numbers(readyGroups);
+    Map<String, List<Long>> readyByGroup() {
+      return readyGroups;
     }
 
-    Map<String, Numbers> allByGroup() {
-      return numbers(allGroups);
+    Map<String, List<Long>> allByGroup() {
+      return allGroups;
     }
 
-    private static Map<String, Numbers> numbers(Map<String, Numbers.Growing> groups) {
-      Map<String, Numbers> numbers = new TreeMap<>();
-      groups.forEach((name, members) -> numbers.put(name, members.toNumbers()));
-      return numbers;
-    }
-
-    private static void add(Map<String, Numbers.Growing> groups, String group, long number) {
-      groups.computeIfAbsent(group, _ -> new Numbers.Growing()).add(number);
+    private static void add(Map<String, List<Long>> groups, String group, long number) {
+      groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(number);
     }
 
     private void addReady(long number) {

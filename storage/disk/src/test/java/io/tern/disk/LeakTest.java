@@ -67,29 +67,21 @@ class LeakTest {
   void nothingStaysBehind(Input in) {
     long seed = in.seed();
     drawn.clear();
-    checkPartition(seed, FeatureLevel.newest(), _ -> "put note again");
+    checkPartition(seed, _ -> "put note again");
     checkCatalogue(seed);
     assertThat(drawn).containsAll(CodecTest.records(Command.class));
   }
 
-  /** Level 29 keeps receive attempts and send times in the heap. */
-  @Test
-  void findsWhatAnOlderLevelKeepsInTheHeap() {
-    assertThatThrownBy(() -> checkPartition(1, 29, _ -> "get note"))
-        .hasMessageContainingAll("QueueImage$Attempt", "index.Page");
-  }
-
   @Test
   void findsAPlantedLeakOfOneNoteInThreeEntries() {
-    assertThatThrownBy(
-            () -> checkPartition(1, FeatureLevel.newest(), entry -> "put " + entry / 3 + " leak"))
+    assertThatThrownBy(() -> checkPartition(1, entry -> "put " + entry / 3 + " leak"))
         .hasMessageContainingAll("retained bytes", "TreeMap$Entry");
   }
 
   /**
    * @param note the command of a service for each entry
    */
-  private void checkPartition(long seed, int level, IntFunction<String> note) {
+  private void checkPartition(long seed, IntFunction<String> note) {
     RandomEntries entries = new RandomEntries(seed, FAMILIES, 7_200_000);
     PartitionStore store = open();
     PartitionMachine machine =
@@ -98,7 +90,7 @@ class LeakTest {
             ServiceReplica.hosted(),
             new IndexCache(store.index(), () -> CACHE_BYTES));
     Replica replica = new Replica(machine, store, entries);
-    replica.apply(entries.installs(level));
+    replica.apply(entries.installs(FeatureLevel.newest()));
     RetainedObjects first = replica.measure();
     int queues = entries.queues().size();
     for (int i = 1; i <= ENTRIES; i++) {

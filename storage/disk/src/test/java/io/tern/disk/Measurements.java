@@ -5,10 +5,7 @@ import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryTime;
-import io.tern.state.PartitionImage;
 import io.tern.state.QueueId;
-import io.tern.state.queue.Numbers;
-import io.tern.state.queue.QueueImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +26,6 @@ final class Measurements {
     Path folder = Files.createTempDirectory("tern-measurements");
     try (RocksSettings settings = new RocksSettings(RocksBudget.SMALL)) {
       codec();
-      image();
       store(folder, settings);
     } finally {
       Folders.delete(folder);
@@ -79,62 +75,6 @@ final class Measurements {
     System.out.printf("%-40s %8.1f us%n", what, best);
   }
 
-  private static PartitionImage largeImage() {
-    List<QueueImage.TouchedMessage> touched = new ArrayList<>();
-    for (int i = 0; i < 120_000; i++) {
-      touched.add(
-          new QueueImage.TouchedMessage(
-              3 * i + 1,
-              3_600_000 + i / 9,
-              1 + i % 3,
-              3_570_000 + i / 9,
-              1_700_000_000_000L + i,
-              "",
-              null,
-              0));
-    }
-    return Samples.image(
-        Samples.queueImage(
-            QUEUE,
-            2_000_000,
-            List.of(new QueueImage.MessageRange(400_000, 1_400_000)),
-            touched,
-            List.of()));
-  }
-
-  private static PartitionImage fifoImage(int groups, int messagesOfEach) {
-    List<QueueImage.GroupImage> images = new ArrayList<>();
-    for (int group = 0; group < groups; group++) {
-      long[] numbers = new long[messagesOfEach];
-      for (int i = 0; i < messagesOfEach; i++) {
-        numbers[i] = 1 + group + (long) i * groups;
-      }
-      images.add(new QueueImage.GroupImage("customer-" + group, Numbers.of(numbers), 0, 0));
-    }
-    return Samples.image(Samples.fifoImage(QUEUE, 2_000_000, List.of(), images));
-  }
-
-  private static void image() {
-    encode("120,000 in flight", largeImage());
-    encode("200,000 groups", fifoImage(200_000, 1));
-    encode("one group of 1,000,000", fifoImage(1, 1_000_000));
-  }
-
-  private static void encode(String what, PartitionImage image) {
-    for (int round = 0; round < 8; round++) {
-      long[] bytes = {0};
-      long start = System.nanoTime();
-      try {
-        IndexImage.write(image, (key, value) -> bytes[0] += key.length + value.length);
-      } catch (org.rocksdb.RocksDBException e) {
-        throw new IllegalStateException(e);
-      }
-      if (round == 7) {
-        millis("encode image, " + what + ", " + bytes[0] + " bytes", start);
-      }
-    }
-  }
-
   private static void store(Path folder, RocksSettings settings) {
     Random random = new Random(2);
     long start = System.nanoTime();
@@ -169,8 +109,8 @@ final class Measurements {
       millis(prepared ? "checkpoint pause, prepared" : "checkpoint pause, not prepared", start);
     }
     start = System.nanoTime();
-    store.checkpoint(folder.resolve("large"), Samples.at(index), largeImage());
-    millis("checkpoint with 120,000 in flight", start);
+    store.checkpoint(folder.resolve("large"), Samples.at(index), Samples.emptyImage());
+    millis("a last checkpoint", start);
     reads(store, number);
     store.close();
     start = System.nanoTime();

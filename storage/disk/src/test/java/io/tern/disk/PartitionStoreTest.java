@@ -10,7 +10,6 @@ import static io.tern.disk.Samples.image;
 import static io.tern.disk.Samples.message;
 import static io.tern.disk.Samples.parked;
 import static io.tern.disk.Samples.queueImage;
-import static io.tern.disk.Samples.remembered;
 import static io.tern.disk.Samples.stored;
 import static io.tern.disk.Samples.text;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,14 +17,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tern.state.Arrival;
 import io.tern.state.Change;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionImage;
-import io.tern.state.QueueId;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.MoveReason;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.queue.QueueImage;
-import io.tern.state.queue.QueueImage.RememberedSend;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -125,25 +121,6 @@ class PartitionStoreTest {
 
     assertThat(again.applied()).isEqualTo(at(1));
     assertThat(read(again, 1, 200)).containsExactly(message(1, "a"));
-  }
-
-  @Test
-  void forgettingSendsWritesNothingOnceTheOlderRowsAreGone() {
-    PartitionStore store = open(null);
-    store.write(
-        at(1),
-        List.of(
-            Samples.remembered(ORDERS, 1),
-            new Change.LogicAdvanced(FeatureLevel.INDEX_ROWS.level()),
-            new Change.DeduplicationForgotten(ORDERS, 1)));
-    assertThat(IndexFromRows.sendRows(store.database())).isEmpty();
-    var _ = store.reader().space().takeWrittenBytes();
-    store.write(at(2), List.of());
-    long emptyEntryBytes = store.reader().space().takeWrittenBytes();
-
-    store.write(at(3), List.of(new Change.DeduplicationForgotten(ORDERS, 2)));
-
-    assertThat(store.reader().space().takeWrittenBytes()).isEqualTo(emptyEntryBytes);
   }
 
   @Test
@@ -306,32 +283,6 @@ class PartitionStoreTest {
 
     assertThat(read(store, 1, 2)).isEmpty();
     assertThat(store.reader().parked(ELSEWHERE, 1)).contains(waiting(1, 1, "a"));
-  }
-
-  private static List<Long> sends(PartitionStore store, QueueId queue) {
-    return IndexFromRows.sendRows(store.database()).getOrDefault(queue, List.of()).stream()
-        .map(RememberedSend::number)
-        .toList();
-  }
-
-  @Test
-  void rememberedSendsAreForgottenUpToANumberByAPurgeAndWithTheirQueue() {
-    PartitionStore store = open(null);
-    List<Change> many = new ArrayList<>();
-    for (long number = 1; number <= 6; number++) {
-      many.add(remembered(ORDERS, number));
-      many.add(remembered(PAYMENTS, number));
-    }
-    store.write(at(1), many);
-    store.write(at(2), List.of(new Change.DeduplicationForgotten(ORDERS, 4)));
-    assertThat(sends(store, ORDERS)).containsExactly(5L, 6L);
-
-    store.write(at(3), List.of(new Change.QueuePurged(ORDERS, 5, 1), remembered(ORDERS, 7)));
-    assertThat(sends(store, ORDERS)).containsExactly(7L);
-
-    store.write(at(4), List.of(new Change.QueueRemoved(ORDERS)));
-    assertThat(sends(store, ORDERS)).isEmpty();
-    assertThat(sends(store, PAYMENTS)).hasSize(6);
   }
 
   private static List<Long> numbers(List<StoredMessage> messages) {

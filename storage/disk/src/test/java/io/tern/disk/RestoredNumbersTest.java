@@ -28,6 +28,7 @@ import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.TopicCrossing;
+import io.tern.state.index.IndexCache;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.TopicSettings;
 import io.tern.state.partition.PartitionMachine;
@@ -71,18 +72,20 @@ class RestoredNumbersTest {
     final PartitionStore store;
     final ReplicatedMachine machine;
 
-    Replica(ReplicatedMachine empty) {
+    Replica(MachineImage empty) {
       store = open(null);
-      machine = empty;
+      machine = machine(empty);
     }
 
     Replica(Path checkpoint) {
       store = open(checkpoint);
-      MachineImage image = store.image().orElseThrow();
-      machine =
-          image instanceof PartitionImage partition
-              ? PartitionMachine.of(partition)
-              : CatalogueMachine.of((CatalogueImage) image);
+      machine = machine(store.image().orElseThrow());
+    }
+
+    private ReplicatedMachine machine(MachineImage image) {
+      return image instanceof PartitionImage partition
+          ? PartitionMachine.of(partition, List.of(), new IndexCache(store.index(), () -> 0))
+          : CatalogueMachine.of((CatalogueImage) image);
     }
 
     Reply run(Command command) {
@@ -123,7 +126,7 @@ class RestoredNumbersTest {
     Path checkpoint() {
       assertThat(IndexFromRows.read(store).differences(machine.image())).isEmpty();
       Path checkpoint = fresh();
-      store.checkpoint(checkpoint, store.applied(), machine.image());
+      store.checkpoint(checkpoint, store.applied(), machine.currentImage());
       return checkpoint;
     }
   }
@@ -145,7 +148,7 @@ class RestoredNumbersTest {
   }
 
   private Replica partition() {
-    Replica replica = new Replica(PartitionMachine.empty());
+    Replica replica = new Replica(PartitionMachine.empty().image());
     replica.install(1, new Crossing.InstallQueue(ORDERS, 1, Samples.SETTINGS));
     replica.install(2, topic(ARCHIVED, 86_400_000));
     replica.install(3, topic(PLAIN, 0));
@@ -200,7 +203,7 @@ class RestoredNumbersTest {
 
   @Test
   void theIdsOfQueuesTopicsAndSubscriptionsOnlyGrow() throws IOException {
-    Replica original = new Replica(CatalogueMachine.empty());
+    Replica original = new Replica(CatalogueMachine.empty().image());
     original.run(new Command.InitializeCluster(Samples.text("key"), 1));
 
     List<Long> ids = history(original, this::ids).stream().flatMap(List::stream).toList();

@@ -13,7 +13,6 @@ import io.tern.property.Input;
 import io.tern.property.Property;
 import io.tern.proto.rows.AppliedRow;
 import io.tern.proto.rows.ClockRow;
-import io.tern.proto.rows.DeduplicationRow;
 import io.tern.proto.rows.DeliveryRow;
 import io.tern.proto.rows.MessageRow;
 import io.tern.state.Arrival;
@@ -22,8 +21,6 @@ import io.tern.state.Change;
 import io.tern.state.EntryTime;
 import io.tern.state.QueueId;
 import io.tern.state.crossing.Crossing;
-import io.tern.state.queue.Deduplication;
-import io.tern.state.queue.QueueImage.RememberedSend;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -120,23 +117,6 @@ class RowCodecTest {
     assertThat(RowCodec.outbox(ByteBuffer.wrap(row))).isEqualTo(moved.parked());
     assertThat(MessageRowCodec.message(3, RowCodec.outboxMessage(row)))
         .isEqualTo(new StoredMessage(3, moved.sentMillis(), moved.group(), null, moved.content()));
-  }
-
-  @Property
-  void deduplicationRows(Input in) throws InvalidProtocolBufferException {
-    Deduplication deduplication = in.draw(CodecGenerators.DEDUPLICATIONS);
-    long atMillis = in.draw(LONGS);
-    ByteBuffer out = buffer(64);
-    RowCodec.putSend(out, new Change.DeduplicationRemembered(QUEUE, 9, deduplication, atMillis));
-
-    DeduplicationRow generated = DeduplicationRow.parseFrom(written(out));
-    assertThat(generated.getKeyHigh()).isEqualTo(deduplication.keyHigh());
-    assertThat(generated.getKeyLow()).isEqualTo(deduplication.keyLow());
-    assertThat(generated.getIdHigh()).isEqualTo(deduplication.id().high());
-    assertThat(generated.getIdLow()).isEqualTo(deduplication.id().low());
-    assertThat(generated.getAtMillis()).isEqualTo(atMillis);
-    assertThat(RowCodec.send(9, ByteBuffer.wrap(written(out))))
-        .isEqualTo(new RememberedSend(9, deduplication, atMillis));
   }
 
   @Property

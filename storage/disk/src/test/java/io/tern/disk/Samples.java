@@ -23,6 +23,7 @@ import io.tern.state.catalogue.ReplicaMove;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.CrossingImage;
 import io.tern.state.crossing.MoveReason;
+import io.tern.state.index.IndexHead;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.Deduplication;
 import io.tern.state.queue.QueueImage;
@@ -66,10 +67,6 @@ final class Samples {
     return new Crossing.ParkedMessage(PAYMENTS, source, reason, "", new Arrival(NAME, 3, 17), 23);
   }
 
-  static Change.DeduplicationRemembered remembered(QueueId queue, long number) {
-    return new Change.DeduplicationRemembered(queue, number, deduplication(number), 100 + number);
-  }
-
   static Deduplication deduplication(long number) {
     return new Deduplication(-number, number, new MessageId(7 * number, Long.MIN_VALUE));
   }
@@ -88,55 +85,34 @@ final class Samples {
         new EntryTime(40, 50), 60, -70, List.of(queues), TopicsImage.EMPTY, CrossingImage.EMPTY);
   }
 
+  /** A standard queue as a checkpoint has it. */
   static QueueImage queueImage(QueueId queue, long messages) {
-    List<QueueImage.MessageRange> ready =
-        messages == 0 ? List.of() : List.of(new QueueImage.MessageRange(1, messages));
-    return queueImage(queue, messages + 1, ready, List.of(), List.of());
+    return queueImage(queue, messages, List.of(), new IndexHead(text("roots"), true, messages));
   }
 
-  /** A standard queue without groups. */
-  static QueueImage queueImage(
-      QueueId queue,
-      long nextNumber,
-      List<QueueImage.MessageRange> ready,
-      List<QueueImage.TouchedMessage> touched,
-      List<QueueImage.SentMark> marks) {
+  /** The same as a complete image has it. */
+  static QueueImage listedImage(QueueId queue, long messages) {
+    return queueImage(
+        queue, messages, List.of(new QueueImage.MessageRange(1, messages)), IndexHead.NONE);
+  }
+
+  private static QueueImage queueImage(
+      QueueId queue, long messages, List<QueueImage.MessageRange> ready, IndexHead head) {
     return new QueueImage(
         queue,
         9,
         SETTINGS,
-        nextNumber,
+        messages + 1,
         QueueImage.NEVER,
         ready,
-        touched,
-        marks,
         List.of(),
         List.of(),
         List.of(),
         List.of(),
-        List.of());
-  }
-
-  /** A FIFO queue in which nothing is remembered. */
-  static QueueImage fifoImage(
-      QueueId queue,
-      long nextNumber,
-      List<QueueImage.TouchedMessage> touched,
-      List<QueueImage.GroupImage> groups) {
-    return new QueueImage(
-        queue,
-        2,
-        FIFO,
-        nextNumber,
-        QueueImage.NEVER,
-        List.of(),
-        touched,
-        List.of(),
-        groups,
         List.of(),
         List.of(),
         List.of(),
-        List.of());
+        head);
   }
 
   static QueueDefinition definition(long queue, String name) {

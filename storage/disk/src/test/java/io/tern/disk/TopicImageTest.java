@@ -28,9 +28,8 @@ import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.crossing.CrossingImage;
+import io.tern.state.index.IndexHead;
 import io.tern.state.queue.QueueImage;
-import io.tern.state.queue.QueueImage.RememberedSend;
-import io.tern.state.queue.QueueImage.SentMark;
 import io.tern.state.topic.Replay;
 import io.tern.state.topic.ReplayStatus;
 import io.tern.state.topic.TopicImage;
@@ -48,7 +47,6 @@ import org.rocksdb.RocksDBException;
 /** What an image tells of topics goes into rows and comes back, and damage is noticed. */
 class TopicImageTest {
   private static final int HOLDERS = 2 * TopicImages.CHUNK_HOLDERS + 3;
-  private static final int MARKS = 3 * IndexImage.CHUNK_ELEMENTS + 1;
 
   @TempDir Path folder;
   private final RocksSettings settings = new RocksSettings(RocksBudget.SMALL);
@@ -98,10 +96,6 @@ class TopicImageTest {
   }
 
   private static TopicImage largeHome() {
-    List<SentMark> marks = new ArrayList<>();
-    for (int i = 1; i <= MARKS; i++) {
-      marks.add(new SentMark(7L * i, 60_000L * i));
-    }
     List<Holder> holders = new ArrayList<>();
     for (int i = 1; i <= HOLDERS; i++) {
       List<BodyMark> bodies = new ArrayList<>();
@@ -110,33 +104,32 @@ class TopicImageTest {
       }
       holders.add(new Holder(new QueueId(3L * i), 1_000_000L * i, bodies));
     }
-    List<RememberedSend> publishes = new ArrayList<>();
     List<Replay> replays = new ArrayList<>();
     for (ReplayStatus status : ReplayStatus.values()) {
       replays.add(new Replay(new SubscriptionId(90 + replays.size()), 3, 4, -1, 5, status));
     }
-    for (int i = 1; i <= 5_000; i++) {
-      publishes.add(new RememberedSend(i, Samples.deduplication(i), 100 + i));
-    }
     return new TopicImage(
-        NEWS, 9, TopicSamples.SETTINGS, 6_000, 10, 20, 30, marks, holders, publishes, replays);
-  }
-
-  private static List<Change> publishRows(int last) {
-    List<Change> rows = new ArrayList<>();
-    for (int i = 1; i <= last; i++) {
-      rows.add(TopicSamples.remembered(NEWS, i));
-    }
-    return rows;
+        NEWS,
+        9,
+        TopicSamples.SETTINGS,
+        6_000,
+        10,
+        20,
+        30,
+        List.of(),
+        holders,
+        List.of(),
+        replays,
+        new IndexHead(Samples.text("roots"), true, 17));
   }
 
   @Test
   void everythingOfTopicsComesBackBesideQueues() {
-    QueueImage fifo = Samples.fifoImage(ORDERS, 5, List.of(), List.of());
+    QueueImage queue = Samples.queueImage(ORDERS, 5);
     PartitionImage image =
-        image(List.of(fifo), largeHome(), foreign(WEATHER, Long.MAX_VALUE, Long.MAX_VALUE));
+        image(List.of(queue), largeHome(), foreign(WEATHER, Long.MAX_VALUE, Long.MAX_VALUE));
 
-    assertThat(throughACheckpoint(image, publishRows(5_000)).image()).contains(image);
+    assertThat(throughACheckpoint(image, List.of()).image()).contains(image);
   }
 
   @Test
@@ -146,18 +139,9 @@ class TopicImageTest {
   }
 
   @Test
-  void publishesThatAreMissingAreNoticed() {
-    PartitionStore store = throughACheckpoint(image(List.of(), largeHome()), publishRows(4_999));
-
-    assertThatThrownBy(store::image)
-        .isInstanceOf(UnreadableBytes.class)
-        .hasMessageContaining("deduplication rows of");
-  }
-
-  @Test
   void listsThatAreMissingAreNoticed() throws RocksDBException {
-    PartitionStore store = throughACheckpoint(image(List.of(), largeHome()), publishRows(5_000));
-    for (Keys.TopicList list : Keys.TopicList.values()) {
+    PartitionStore store = throughACheckpoint(image(List.of(), largeHome()), List.of());
+    for (Keys.TopicList list : List.of(Keys.TopicList.HOLDERS, Keys.TopicList.REPLAYS)) {
       byte[] key = Keys.imageTopicChunk(NEWS, list, 0);
       byte[] chunk = store.database().get(Table.IMAGE, key);
       assertThat(chunk).isNotNull();
@@ -212,20 +196,10 @@ class TopicImageTest {
 
   @Test
   void rowsAndImageOfTopicsAreComparedAsAPair() {
-    QueueImage queue = Samples.queueImage(ORDERS, 1);
+    QueueImage queue = Samples.listedImage(ORDERS, 1);
     TopicImage news =
         new TopicImage(
-            NEWS,
-            9,
-            TopicSamples.SETTINGS,
-            5,
-            4,
-            0,
-            0,
-            List.of(),
-            List.of(),
-            List.of(new RememberedSend(4, Samples.deduplication(4), 104)),
-            List.of());
+            NEWS, 9, TopicSamples.SETTINGS, 5, 4, 0, 0, List.of(), List.of(), List.of(), List.of());
     PartitionImage image = image(List.of(queue), news);
     PartitionStore store = PartitionStore.open(folder.resolve("live"), null, settings);
     opened.add(store);
@@ -234,8 +208,7 @@ class TopicImageTest {
         List.of(
             new Change.ClockAdvanced(new EntryTime(40, 50), 60),
             body(NEWS, 4, "rain"),
-            notified(ORDERS, 1, "", notification(NEWS, 4)),
-            TopicSamples.remembered(NEWS, 4)));
+            notified(ORDERS, 1, "", notification(NEWS, 4))));
     assertThat(IndexFromRows.read(store).differences(image)).isEmpty();
 
     store.write(
@@ -243,15 +216,11 @@ class TopicImageTest {
         List.of(
             new TopicChange.BodiesForgotten(NEWS, 4),
             body(WEATHER, 1, "sun"),
-            TopicSamples.remembered(NEWS, 5),
-            TopicSamples.remembered(WEATHER, 1),
             new Change.OutboxAppended(ELSEWHERE, 1, TopicSamples.fanOut(WEATHER, 2))));
     assertThat(IndexFromRows.read(store).differences(image))
         .anyMatch(told -> told.contains("refers to BodyKey[topic=TopicId[number=70], number=4]"))
         .anyMatch(told -> told.contains("outbox entry 1 refers to"))
-        .anyMatch(told -> told.contains("publishes"))
-        .anyMatch(told -> told.contains("topic 71 has bodies"))
-        .anyMatch(told -> told.contains("has sends and is not in the image"));
+        .anyMatch(told -> told.contains("topic 71 has bodies"));
   }
 
   private static SubscriptionDefinition subscription(TopicId topic, long number) {

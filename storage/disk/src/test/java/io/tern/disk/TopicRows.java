@@ -1,9 +1,7 @@
 package io.tern.disk;
 
-import io.tern.state.QueueId;
 import io.tern.state.TopicId;
 import io.tern.state.crossing.TopicCrossing;
-import io.tern.state.queue.QueueImage.RememberedSend;
 import io.tern.state.topic.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,10 +53,8 @@ final class TopicRows {
     return bodies.getOrDefault(topic.number(), new TreeSet<>());
   }
 
-  /**
-   * What the image says differently. Takes from the publishes those that are of the image's topics.
-   */
-  List<String> differences(List<TopicImage> images, Map<QueueId, List<RememberedSend>> publishes) {
+  /** What the image says differently. */
+  List<String> differences(List<TopicImage> images) {
     List<String> different = new ArrayList<>(orphans);
     Map<Long, TreeSet<Long>> onlyRows = new TreeMap<>(bodies);
     for (TopicImage image : images) {
@@ -72,13 +68,6 @@ final class TopicRows {
                 + " has the bodies %d to %d, the image says from %d and below %d"
                     .formatted(
                         numbers.first(), numbers.last(), image.firstBody(), image.nextBody()));
-      }
-      List<RememberedSend> remembered = publishes.remove(new QueueId(topic));
-      List<RememberedSend> rows = remembered == null ? List.of() : remembered;
-      if (!image.publishes().equals(rows)) {
-        different.add(
-            "%s publishes: the image says %s, the rows say %s"
-                .formatted(image.topic(), image.publishes(), rows));
       }
     }
     onlyRows.keySet().forEach(id -> different.add("topic " + id + " has bodies and no image"));

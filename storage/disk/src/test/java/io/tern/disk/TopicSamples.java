@@ -72,11 +72,6 @@ final class TopicSamples {
     return new TopicCrossing.FanOut(topic, body, body, "g", List.of(target));
   }
 
-  static TopicChange.PublishRemembered remembered(TopicId topic, long number) {
-    return new TopicChange.PublishRemembered(
-        topic, number, Samples.deduplication(number), 100 + number);
-  }
-
   static TopicDefinition topic(TopicId topic, String name) {
     return new TopicDefinition(
         topic,

@@ -22,14 +22,12 @@ import io.tern.proto.content.NotificationContent;
 import io.tern.state.Arrival;
 import io.tern.state.Bytes;
 import io.tern.state.Change;
-import io.tern.state.QueueId;
 import io.tern.state.TopicChange;
 import io.tern.state.TopicDefinitionChange;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.TopicCrossing;
-import io.tern.state.queue.QueueImage.RememberedSend;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -250,31 +248,6 @@ class TopicStoreTest {
         List.of(new TopicChange.BodiesForgotten(NEWS, 4), new Change.OutboxSettled(ELSEWHERE, 2)));
     assertThat(store.reader().fanOutBody(ELSEWHERE, 1, own)).isEmpty();
     assertThat(store.reader().fanOutBody(ELSEWHERE, 2, foreign)).isEmpty();
-  }
-
-  @Test
-  void rememberedPublishesAreForgottenUpToANumberAndWithTheirTopic() {
-    PartitionStore store = open(null);
-    List<Change> many = new ArrayList<>();
-    for (long number = 1; number <= 6; number++) {
-      many.add(TopicSamples.remembered(NEWS, number));
-      many.add(TopicSamples.remembered(WEATHER, number));
-    }
-    store.write(at(1), many);
-    store.write(at(2), List.of(new TopicChange.PublishesForgotten(NEWS, 4)));
-    assertThat(publishes(store, NEWS.number())).containsExactly(5L, 6L);
-
-    store.write(at(3), List.of(new TopicChange.TopicRemoved(NEWS)));
-    assertThat(publishes(store, NEWS.number())).isEmpty();
-    assertThat(publishes(store, WEATHER.number())).hasSize(6);
-  }
-
-  private static List<Long> publishes(PartitionStore store, long topic) {
-    return IndexFromRows.sendRows(store.database())
-        .getOrDefault(new QueueId(topic), List.of())
-        .stream()
-        .map(RememberedSend::number)
-        .toList();
   }
 
   @Test

@@ -2,8 +2,8 @@ package io.tern.state;
 
 /**
  * A feature level is behaviour that all replicas must begin with at the same entry. The level of a
- * partition is state, {@code AdvanceLogic} raises it once every node knows it, and a rule asks
- * {@link #in}. A gate may go when no supported version starts below it.
+ * partition is state, {@code AdvanceLogic} raises it once every node knows it, and a rule asks the
+ * {@link RuleSet}. Outside the rules, only levels above {@link #OLDEST_SERVED} need a check.
  */
 public enum FeatureLevel {
   MOVING_REPLICAS(
@@ -103,6 +103,12 @@ public enum FeatureLevel {
       "Moves are bounded in bytes and wait while disks are full. TakeOut takes messages in flight and records their source."
           + " Waiting endpoint events have a common limit, and a removal names the nodes that must stay."
           + " A subscription can have a chosen ID, and any number of deliveries in flight.");
+
+  /**
+   * The level of the previous release. A leader raises a lower one before it does anything else, so
+   * lower levels only occur while an old log is replayed.
+   */
+  public static final int OLDEST_SERVED = 33;
 
   private final int level;
   private final String since;

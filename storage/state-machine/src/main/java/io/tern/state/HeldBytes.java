@@ -22,9 +22,6 @@ public final class HeldBytes {
   /** A group, without its name and its messages. */
   public static final int GROUP = 48;
 
-  /** A receive that may be tried again, with ten messages. */
-  public static final int ATTEMPT = 600;
-
   /** A group of a standard queue that may be noisy, with the longest name. */
   public static final int SUSPECT = 200;
 

@@ -22,8 +22,8 @@ public interface ReplicatedMachine {
   MachineImage image();
 
   /**
-   * The image for a checkpoint, which is valid until the next change. An index that has rows writes
-   * them first, and leaves out what they hold.
+   * The image for a checkpoint, which is valid until the next change. The index writes its rows
+   * first, and the image leaves out what they hold.
    */
   default MachineImage currentImage() {
     return image();

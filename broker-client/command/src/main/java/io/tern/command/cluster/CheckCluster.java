@@ -57,9 +57,6 @@ public final class CheckCluster implements Callable<Integer> {
   }
 
   private List<ProductionCheck> chosen(List<ProductionCheck> all) {
-    if (all.isEmpty()) {
-      throw CommandFailure.refused("the node runs an older version of Tern, which has no checks");
-    }
     List<String> names = all.stream().map(ProductionCheck::getName).toList();
     if (!names.containsAll(skipped)) {
       throw CommandFailure.usage("--skip takes only " + String.join(", ", names));

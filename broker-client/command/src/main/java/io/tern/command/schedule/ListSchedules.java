@@ -9,7 +9,6 @@ import io.tern.definitions.setup.ScheduleSetup;
 import io.tern.definitions.setup.ShortArns;
 import io.tern.proto.scheduler.ListOccurrencesRequest;
 import io.tern.proto.scheduler.Occurrences;
-import io.tern.support.CommandFailure;
 import io.tern.support.Printable;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
@@ -65,9 +64,6 @@ public final class ListSchedules implements Callable<Integer> {
                 .setNamePrefix(prefix)
                 .setFailingOnly(failingOnly),
             _ -> true);
-    if (failingOnly && all.stream().anyMatch(each -> each.getFailuresCount() == 0)) {
-      throw CommandFailure.refused("--failing needs a newer release on the nodes");
-    }
     List<List<String>> rows =
         all.stream()
             .map(each ->

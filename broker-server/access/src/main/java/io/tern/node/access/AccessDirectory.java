@@ -4,7 +4,6 @@ import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.secrets.Keyring;
 import io.tern.protocols.policy.PolicyDocument;
 import io.tern.state.Arn;
-import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
@@ -32,9 +31,6 @@ public final class AccessDirectory {
   /** Whether the replica has had all that was acknowledged before this start. */
   private volatile boolean isCaughtUp;
 
-  /** Whether the cluster was seen at a level of logic from before there were modes. */
-  private volatile boolean isOlder;
-
   /**
    * @param start the mode that this node knew last; open for a folder of before
    */
@@ -52,7 +48,7 @@ public final class AccessDirectory {
    * where the cluster may still be open.
    */
   public AccessMode mode() {
-    if (!isCaughtUp && start == AccessMode.CLOSED && !isOlder) {
+    if (!isCaughtUp && start == AccessMode.CLOSED) {
       return AccessMode.CLOSED;
     }
     AccessMode agreed = now().mode();
@@ -85,16 +81,9 @@ public final class AccessDirectory {
     return now().mode() != null;
   }
 
-  /**
-   * The mode until the cluster has agreed on one. A cluster that is older than modes stays open,
-   * also for nodes that join it.
-   */
+  /** The mode until the cluster has agreed on one. */
   public AccessMode modeAtStart() {
-    int level = mirror.cluster().logic();
-    if (level > 0 && !FeatureLevel.ACCESS.in(level)) {
-      isOlder = true;
-    }
-    return isOlder ? AccessMode.OPEN : start;
+    return start;
   }
 
   /** The keys of that id: more than one while a secret is being exchanged. */

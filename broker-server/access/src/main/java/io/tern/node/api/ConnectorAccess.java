@@ -64,10 +64,7 @@ public final class ConnectorAccess {
    */
   public ConnectorGrant grant(
       Caller caller, Message request, ConnectorNeeds connector, ApiError invalid) {
-    // Older nodes would not keep to a role. A cluster at level 0 is new.
-    int level = queues.mirror().cluster().logic();
-    boolean isStored = level == 0 || FeatureLevel.CONNECTOR_ACCESS.in(level);
-    List<String> roles = isStored ? passedRoles(caller, request, connector, invalid) : List.of();
+    List<String> roles = passedRoles(caller, request, connector, invalid);
     for (Permission permission : connector.permissions()) {
       List<AccessRequest> names = resolve(connector, permission);
       if (names.isEmpty()) {
@@ -79,11 +76,11 @@ public final class ConnectorAccess {
     }
     ConnectorGrant.Builder grant = ConnectorGrant.newBuilder().addAllRoles(roles);
     Principal author = caller.identity().principal();
-    if (isStored && caller.identity().isAuthenticated() && !author.account().isEmpty()) {
+    if (caller.identity().isAuthenticated() && !author.account().isEmpty()) {
       grant
           .setAuthorArn(author.namedArn())
           .setAuthorId(author.userId())
-          .setEndsWithAuthor(level == 0 || FeatureLevel.SAFE_DEFAULTS.in(level));
+          .setEndsWithAuthor(FeatureLevel.SAFE_DEFAULTS.in(queues.mirror().cluster().logic()));
     }
     return grant.build();
   }

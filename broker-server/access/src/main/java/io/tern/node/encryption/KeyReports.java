@@ -56,12 +56,11 @@ final class KeyReports {
     this.mirror = mirror;
   }
 
-  /** Whether all nodes are known, which after a restore they are not, and can report. */
+  /** Whether all nodes are known, which after a restore they are not. */
   boolean arePossible() {
     KnownCluster cluster = mirror.cluster();
     Placement catalogue = cluster.membership().placement(PartitionId.CATALOGUE);
-    return FeatureLevel.ACCESS.in(cluster.logic())
-        && catalogue.version() > 0
+    return catalogue.version() > 0
         && catalogue.replicas().stream().allMatch(peer -> cluster.membership().node(peer) != null);
   }
 

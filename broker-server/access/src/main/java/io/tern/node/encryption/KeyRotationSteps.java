@@ -120,9 +120,6 @@ final class KeyRotationSteps {
     if (masterKeys.equals(Set.of(""))) {
       return "";
     }
-    if (!FeatureLevel.ACCESS.in(mirror.cluster().logic())) {
-      return "all nodes to run a version that supports encryption";
-    }
     if (!reports.arePossible()) {
       return "all nodes to register";
     }

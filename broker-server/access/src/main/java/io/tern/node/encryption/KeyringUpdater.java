@@ -15,7 +15,6 @@ import io.tern.proto.keys.StoredKeyring;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
 import io.tern.state.Command;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.PeerId;
@@ -250,9 +249,7 @@ public final class KeyringUpdater implements AutoCloseable {
     isUsable = error.isEmpty();
     String first = keys.masters().first().map(MasterKey::name).orElse("");
     List<String> all = keys.masters().all().map(MasterKey::name).distinct().toList();
-    return FeatureLevel.ACCESS.in(mirror.cluster().logic())
-        ? reports.correction(self, first, all, keys.version(), error, check.needsRewrap())
-        : Optional.empty();
+    return reports.correction(self, first, all, keys.version(), error, check.needsRewrap());
   }
 
   private void lead() throws IOException {

@@ -236,9 +236,6 @@ public final class AccessApi {
     if (isProtected || (known.isPresent() && before.equals(attributes))) {
       return Optional.empty();
     }
-    if (IamObjects.needIamLevel(attributes)) {
-      AccessEditor.requireLevel(mirror);
-    }
     long revision = known.map(ResourceDefinition::revision).orElse(0L);
     return Optional.of(
         new PlannedChange(

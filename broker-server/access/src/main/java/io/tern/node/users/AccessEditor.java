@@ -7,11 +7,8 @@ import io.tern.node.api.Replies;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
-import io.tern.node.partition.RetryingBarrier;
 import io.tern.protocols.TernException;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
-import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.limits.AccessLimits;
@@ -32,7 +29,6 @@ import java.util.function.Supplier;
 public final class AccessEditor {
   private final CatalogueMirror mirror;
   private final Supplier<CompletableFuture<Void>> barrier;
-  private final Supplier<CompletableFuture<Void>> barrierAtLevel;
   private final CommandSender sender;
   private final LockoutGuard lockout;
   private final Executor pool;
@@ -56,20 +52,10 @@ public final class AccessEditor {
       WallClock clock) {
     this.mirror = mirror;
     this.barrier = barrier;
-    // A new cluster is ready a moment before it reaches the level.
-    this.barrierAtLevel =
-        new RetryingBarrier(() -> barrier.get().thenRun(() -> requireLevel(mirror)), clock);
     this.sender = sender;
     this.lockout = new LockoutGuard(directory, authorizer, mirror, ownAccount);
     this.pool = pool;
     this.clock = clock;
-  }
-
-  /** An older node can neither decode a transaction nor enforce an inline policy. */
-  static void requireLevel(CatalogueMirror mirror) {
-    if (!FeatureLevel.IAM.in(mirror.cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(FeatureLevel.IAM));
-    }
   }
 
   /** Reads what this node knows now, on the calling thread. */
@@ -109,7 +95,7 @@ public final class AccessEditor {
     if (clock.monotonicNanos() - deadlineNanos > 0) {
       throw new TernException(ErrorCode.THROTTLING);
     }
-    return barrierAtLevel
+    return barrier
         .get()
         .thenComposeAsync(
             _ -> {

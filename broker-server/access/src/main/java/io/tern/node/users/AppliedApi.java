@@ -36,19 +36,14 @@ public final class AppliedApi {
     requireFew(request.getKeysCount());
     Scope scope = scope(caller, isAdministrator, request.getOfRecipients());
     return run(
-            caller,
-            () ->
-                CompletableFuture.completedFuture(
-                    ReadAppliedResult.newBuilder()
-                        .setState(store.remembers() ? State.REMEMBERS : State.UPGRADING)
-                        .setNowMillis(clock.wallMillis())
-                        .addAllRecords(store.read(scope, request.getKeysList()).values())
-                        .build()))
-        .exceptionallyCompose(failure ->
-            store.mirror().cluster().logic() == 0
-                ? CompletableFuture.completedFuture(
-                    ReadAppliedResult.newBuilder().setState(State.FORMING).build())
-                : CompletableFuture.failedFuture(failure));
+        caller,
+        () ->
+            CompletableFuture.completedFuture(
+                ReadAppliedResult.newBuilder()
+                    .setState(store.remembers() ? State.REMEMBERS : State.UPGRADING)
+                    .setNowMillis(clock.wallMillis())
+                    .addAllRecords(store.read(scope, request.getKeysList()).values())
+                    .build()));
   }
 
   public CompletableFuture<WriteAppliedResult> write(

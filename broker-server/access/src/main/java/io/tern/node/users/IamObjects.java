@@ -1,11 +1,9 @@
 package io.tern.node.users;
 
 import io.tern.node.access.AccessNames;
-import io.tern.node.access.AwsManagedPolicies;
 import io.tern.protocols.JsonValue;
 import io.tern.state.catalogue.ResourceKind;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Keeps {@link AccessApi} from undoing what the IAM API has stored. */
 final class IamObjects {
@@ -18,14 +16,6 @@ final class IamObjects {
     return attribute.startsWith(AccessNames.IAM_ONLY)
         || (attribute.startsWith(AccessNames.TAG) && kind != ResourceKind.USER)
         || (attribute.equals(AccessNames.PATH) && !hasDeclaredPath);
-  }
-
-  /** Whether only nodes that have the IAM API understand these attributes. */
-  static boolean needIamLevel(Map<String, String> attributes) {
-    return attributes.keySet().stream().anyMatch(name -> name.startsWith(AccessNames.INLINE))
-        || Stream.of(AccessNames.POLICIES, AccessNames.BOUNDARY)
-            .flatMap(name -> AccessNames.list(attributes.getOrDefault(name, "")).stream())
-            .anyMatch(AwsManagedPolicies::isArn);
   }
 
   /**

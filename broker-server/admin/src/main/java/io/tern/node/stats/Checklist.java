@@ -47,8 +47,8 @@ record Checklist(
             named(
                 members(),
                 node -> node.getMemoryBytes() == 0,
-                "Not checked, because just started or on an older version: %s.")),
-        "Read their logs and /health/ready, finish any upgrade, and check again.");
+                "Not checked, because just started: %s.")),
+        "Read their logs and /health/ready, and check again.");
   }
 
   private ProductionCheck zones() {

@@ -13,7 +13,6 @@ import io.tern.proto.cluster.DescribeClusterRequest;
 import io.tern.proto.cluster.DescribeClusterResult;
 import io.tern.proto.cluster.KeptBackups;
 import io.tern.proto.cluster.RecordBackupRequest;
-import io.tern.state.FeatureLevel;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.support.CommandFailure;
 import io.tern.support.Exit;
@@ -70,31 +69,11 @@ final class BackupJob implements BackupSource {
   @Override
   public DescribeClusterResult identify() throws IOException {
     DescribeClusterResult cluster = describe();
-    for (int attempt = 1;
-        attempt < ClusterLimits.BACKUP_ATTEMPTS && isAboutToRise(cluster);
-        attempt++) {
-      RetryPauses.after(attempt);
-      cluster = describe();
-    }
-    if (cluster.getBackups().getClusterId().isEmpty()
-        && FeatureLevel.CLUSTER_IDENTITY.in(cluster.getLogic())) {
+    if (cluster.getBackups().getClusterId().isEmpty()) {
       record(RecordBackupRequest.getDefaultInstance(), "its ID");
       return describe();
     }
     return cluster;
-  }
-
-  /**
-   * A new cluster raises its level a moment after its start. A node that has not registered has 0.
-   */
-  private static boolean isAboutToRise(DescribeClusterResult cluster) {
-    return !FeatureLevel.CLUSTER_IDENTITY.in(cluster.getLogic())
-        && cluster.getPendingLogic() == 0
-        && cluster.getNodesList().stream()
-            .allMatch(node ->
-                node.getReachable()
-                    && (node.getKnownLogic() == 0
-                        || FeatureLevel.CLUSTER_IDENTITY.in(node.getKnownLogic())));
   }
 
   private DescribeClusterResult describe() throws IOException {
@@ -213,11 +192,7 @@ final class BackupJob implements BackupSource {
     try {
       var _ =
           client.run(session -> {
-            DescribeClusterRequest describe = DescribeClusterRequest.getDefaultInstance();
-            if (FeatureLevel.BACKUP_RECORD.in(
-                session.cluster().describeCluster(describe).getLogic())) {
-              var _ = session.cluster().recordBackup(request);
-            }
+            var _ = session.cluster().recordBackup(request);
             return 0;
           });
     } catch (CommandFailure failure) {

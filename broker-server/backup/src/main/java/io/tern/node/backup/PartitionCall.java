@@ -129,7 +129,6 @@ final class PartitionCall
     }
   }
 
-  /** Only for a checkpoint that has some: an older node does not know the step. */
   List<BackupSegment> listSegments() throws IOException {
     send(BackupStep.newBuilder().setListSegments(ListSegments.getDefaultInstance()));
     List<BackupSegment> segments = new ArrayList<>();

@@ -16,6 +16,7 @@ import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.EntryTime;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
@@ -250,6 +251,10 @@ final class ReplayedPartition implements CausalOrder.Log, AutoCloseable {
   }
 
   void checkpoint(Path directory) {
+    // The present format of checkpoints belongs to the levels that are served.
+    if (!id.isCatalogue() && machine.logic() < FeatureLevel.OLDEST_SERVED) {
+      var _ = append(List.of(new Change.LogicAdvanced(FeatureLevel.OLDEST_SERVED)));
+    }
     store.checkpoint(directory, applied.isNone() ? following() : applied, machine.currentImage());
     deleteUnusedSegments();
   }

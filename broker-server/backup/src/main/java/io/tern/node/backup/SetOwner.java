@@ -2,7 +2,6 @@ package io.tern.node.backup;
 
 import io.tern.node.config.RandomIds;
 import io.tern.proto.cluster.BackupStatus;
-import io.tern.state.FeatureLevel;
 import io.tern.support.CommandFailure;
 import java.io.IOException;
 import java.util.Locale;
@@ -45,7 +44,7 @@ final class SetOwner {
   /**
    * Refuses the cluster unless the set is its own or unused, and records it as the owner.
    *
-   * @return its ID; empty if it cannot have one yet, which leaves the set without an owner
+   * @return its ID; empty if it has none yet, which leaves the set without an owner
    */
   String claim(BackupSource source) throws IOException {
     BackupStatus status = source.identify().getBackups();
@@ -64,10 +63,7 @@ final class SetOwner {
   String takeOver(BackupSource source) throws IOException {
     String cluster = source.identify().getBackups().getClusterId();
     if (cluster.isEmpty()) {
-      throw CommandFailure.refused(
-          "the cluster has no ID yet; it needs feature level "
-              + FeatureLevel.CLUSTER_IDENTITY.level()
-              + ", so upgrade all nodes and run \"tern cluster finalize\"");
+      throw CommandFailure.refused("the cluster has no ID yet; try again when it can write");
     }
     Claim last = last();
     if (!last.cluster().equals(cluster)) {

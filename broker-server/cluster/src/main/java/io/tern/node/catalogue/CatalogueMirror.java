@@ -66,8 +66,7 @@ public final class CatalogueMirror {
   private final ResourceMirror resources = new ResourceMirror();
   private final ClusterMirror cluster = new ClusterMirror();
 
-  private final StoredRecipients recipients =
-      new StoredRecipients(subscriptions, resources, cluster);
+  private final StoredRecipients recipients = new StoredRecipients(subscriptions, resources);
   private volatile long index;
 
   /** Of the entry that is being applied; only its thread knows it. */
@@ -123,6 +122,11 @@ public final class CatalogueMirror {
   public void unwrapped(KeyringContent keys) {
     keyring.take(keys);
     offerSealingKey();
+  }
+
+  /** Completed once the cluster has a feature level that this version serves. */
+  public CompletableFuture<Void> hasServedLevel() {
+    return cluster.hasServedLevel();
   }
 
   /** Completed once the cluster is initialized, and its keyring is open if it has one. */

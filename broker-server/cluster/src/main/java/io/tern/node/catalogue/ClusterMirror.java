@@ -1,8 +1,10 @@
 package io.tern.node.catalogue;
 
 import io.tern.state.CatalogueImage;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipChange;
 import io.tern.state.catalogue.MembershipImage;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The part of {@link CatalogueMirror} about nodes and placements. They change seldom, so each
@@ -12,6 +14,12 @@ final class ClusterMirror {
   private MembershipImage membership = MembershipImage.EMPTY;
   private volatile KnownCluster now = new KnownCluster(membership.view(), 0, 0);
 
+  private final CompletableFuture<Void> served = new CompletableFuture<>();
+
+  CompletableFuture<Void> hasServedLevel() {
+    return served;
+  }
+
   KnownCluster now() {
     return now;
   }
@@ -19,6 +27,7 @@ final class ClusterMirror {
   void load(CatalogueImage image) {
     membership = image.membership();
     now = new KnownCluster(membership.view(), image.dataPartitions(), image.logic());
+    advanced(image.logic());
   }
 
   void initialized(int firstPartitions) {
@@ -27,6 +36,9 @@ final class ClusterMirror {
 
   void advanced(int logic) {
     now = new KnownCluster(now.membership(), now.firstPartitions(), logic);
+    if (logic >= FeatureLevel.OLDEST_SERVED) {
+      served.complete(null);
+    }
   }
 
   void changed(MembershipChange change) {

@@ -2,7 +2,6 @@ package io.tern.node.catalogue;
 
 import io.tern.disk.StoreClosed;
 import io.tern.node.raft.RaftFailure;
-import io.tern.state.FeatureLevel;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicId;
 import io.tern.state.catalogue.ListMember;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -37,7 +35,6 @@ public final class StoredRecipients {
 
   private final SubscriptionMirror subscriptions;
   private final ResourceMirror resources;
-  private final ClusterMirror cluster;
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
           THREADS,
@@ -49,11 +46,9 @@ public final class StoredRecipients {
   private volatile RecipientRows rows = new RecipientRows(new MemoryRows());
   private volatile Consumer<Throwable> diskFailed = _ -> {};
 
-  StoredRecipients(
-      SubscriptionMirror subscriptions, ResourceMirror resources, ClusterMirror cluster) {
+  StoredRecipients(SubscriptionMirror subscriptions, ResourceMirror resources) {
     this.subscriptions = subscriptions;
     this.resources = resources;
-    this.cluster = cluster;
     threads.allowCoreThreadTimeOut(true);
   }
 
@@ -68,10 +63,8 @@ public final class StoredRecipients {
 
   /** Runs work that reads the disk. If it cannot, the error is one that callers may retry. */
   public <T> CompletableFuture<T> read(Supplier<T> work) {
-    Executor executor =
-        FeatureLevel.SUBSCRIBER_LISTS.in(cluster.now().logic()) ? threads : Runnable::run;
     try {
-      return CompletableFuture.supplyAsync(() -> watched(work), executor);
+      return CompletableFuture.supplyAsync(() -> watched(work), threads);
     } catch (RejectedExecutionException full) {
       return CompletableFuture.failedFuture(
           RaftFailure.unavailable("Too many reads are waiting for the disk of this node"));

@@ -150,8 +150,7 @@ public final class BackupRecord {
 
   /** Of several nodes that propose an ID at once, the first one wins. */
   CompletableFuture<?> identify() {
-    if (!FeatureLevel.CLUSTER_IDENTITY.in(logic.getAsInt())
-        || resources.apply(IDENTITY).isPresent()) {
+    if (resources.apply(IDENTITY).isPresent()) {
       return CompletableFuture.completedFuture(null);
     }
     Map<String, String> id = Map.of(ID, RandomIds.next().toString());

@@ -125,7 +125,7 @@ public final class ClusterOperations {
         });
   }
 
-  /** Raises the catalogue's level; the controller then raises those of the data partitions. */
+  /** Raises the catalogue's level; the data partitions then follow. */
   public CompletableFuture<FinalizeUpgradeResult> finalizeUpgrade() {
     return caughtUp
         .get()

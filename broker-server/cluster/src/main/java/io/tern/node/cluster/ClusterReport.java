@@ -145,8 +145,7 @@ public final class ClusterReport {
                 cluster.lackingReplicas().stream().map(PartitionId::number).toList())
             .addAllPartitions(partitions.all());
     int supported = cluster.supportedLogic(Set.of());
-    if (FeatureLevels.isHeld(cluster, config.lifecycle().manualFinalize())
-        && supported > cluster.logic()) {
+    if (config.lifecycle().manualFinalize() && supported > cluster.logic()) {
       result.setPendingLogic(supported);
       Stream.of(FeatureLevel.values())
           .filter(gate -> gate.in(supported) && !gate.in(cluster.logic()))

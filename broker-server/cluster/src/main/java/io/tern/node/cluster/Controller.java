@@ -6,7 +6,6 @@ import io.tern.node.config.Member;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.partition.CommandSender;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
@@ -90,9 +89,7 @@ final class Controller {
     watch.look(watched(known));
     firstMembers.round(known, watch);
     FirstMembers.voters(known, watch).ifPresent(voters -> levels.round(known, voters));
-    if (!FeatureLevel.MOVING_REPLICAS.in(known.logic())
-        || !FirstMembers.areRecorded(known)
-        || !watch.hasWholeView()) {
+    if (!FirstMembers.areRecorded(known) || !watch.hasWholeView()) {
       return;
     }
     List<Placement> placements =
@@ -115,17 +112,6 @@ final class Controller {
             .map(step -> needsNoWork(known, step) ? recorded(step) : step)
             .toList());
     leaders.round(view, watch.leaders(), watch.awayOrRestarting());
-  }
-
-  /** Only the part of a round that raises the levels of logic. Returns whether that is done. */
-  boolean raiseLevels() {
-    KnownCluster known = cluster.get();
-    if (known.firstPartitions() == 0) {
-      return false;
-    }
-    watch.look(watched(known));
-    FirstMembers.voters(known, watch).ifPresent(voters -> levels.round(known, voters));
-    return levels.areNewest(known);
   }
 
   /**

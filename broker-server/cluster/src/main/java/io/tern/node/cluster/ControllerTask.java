@@ -22,8 +22,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ControllerTask implements LeaderTask {
   private static final Logger LOG = LoggerFactory.getLogger(ControllerTask.class);
-  private static final long QUICK_ROUND_MILLIS = 10;
-  private static final int QUICK_ROUNDS = 300;
 
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("controller").factory());
@@ -62,27 +60,6 @@ public final class ControllerTask implements LeaderTask {
             ClusterLimits.LOOK_MILLIS,
             ClusterLimits.LOOK_MILLIS,
             TimeUnit.MILLISECONDS);
-    if (config.members().size() == 1) {
-      raiseLevelsSoon(QUICK_ROUNDS);
-    }
-  }
-
-  /**
-   * A new cluster takes three rounds to enable streams, users and the other features with a level.
-   * A single node has nobody to wait for, so it does not pause for a second between them.
-   */
-  private void raiseLevelsSoon(int roundsLeft) {
-    Runnable round =
-        () -> {
-          if (!controller.raiseLevels() && roundsLeft > 1) {
-            raiseLevelsSoon(roundsLeft - 1);
-          }
-        };
-    try {
-      var _ = thread.schedule(round, QUICK_ROUND_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException over) {
-      LOG.debug("this node is no longer the controller", over);
-    }
   }
 
   /** One more round, however many ask for it. */

@@ -3,7 +3,6 @@ package io.tern.node.cluster;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.partition.CommandSender;
 import io.tern.state.Command.AdvanceLogic;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.PeerId;
@@ -41,26 +40,13 @@ final class FeatureLevels {
     if (!raising.isDone()) {
       return;
     }
-    int level = isHeld(cluster, manualFinalize) ? 0 : cluster.supportedLogic(unrecorded);
+    int level = manualFinalize ? 0 : cluster.supportedLogic(unrecorded);
     raising = level > cluster.logic() ? raise(PartitionId.CATALOGUE, level) : follow(cluster);
   }
 
   /**
-   * A new cluster has level 0 and no version to return to, so it does not wait for the operator.
+   * An idle partition, or one whose leader runs the previous release, does not follow by itself.
    */
-  static boolean isHeld(KnownCluster cluster, boolean manualFinalize) {
-    return manualFinalize && cluster.logic() > 0;
-  }
-
-  /** Whether every partition has the newest level that this version knows. */
-  boolean areNewest(KnownCluster cluster) {
-    return cluster.logic() == FeatureLevel.newest()
-        && cluster.partitions().stream()
-            .allMatch(
-                each -> each.isCatalogue() || known.getOrDefault(each, 0) == FeatureLevel.newest());
-  }
-
-  /** A level of 0 is where every partition begins. */
   private CompletableFuture<?> follow(KnownCluster cluster) {
     return CompletableFuture.allOf(
         cluster.existing().stream()

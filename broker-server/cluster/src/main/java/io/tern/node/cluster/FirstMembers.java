@@ -3,7 +3,6 @@ package io.tern.node.cluster;
 import io.tern.node.catalogue.KnownCluster;
 import io.tern.node.config.Member;
 import io.tern.node.partition.CommandSender;
-import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand.RecordPlacement;
 import io.tern.state.MembershipCommand.RegisterNode;
 import io.tern.state.MembershipCommand.SetNodeState;
@@ -92,7 +91,7 @@ final class FirstMembers {
         told.add(onBehalf(peer, member, cluster.logic(), cluster.named(member.id()).isPresent()));
       }
     }
-    if (told.isEmpty() && FeatureLevel.MOVING_REPLICAS.in(cluster.logic())) {
+    if (voters.stream().allMatch(peer -> cluster.membership().node(peer) != null)) {
       for (Placement placement : unrecorded(cluster)) {
         List<PeerId> members = watch.voters(placement.partition());
         LOG.info(
@@ -107,7 +106,7 @@ final class FirstMembers {
   }
 
   /**
-   * As one that knows no higher level than the cluster has, which after a restore is above 0.
+   * As one that knows no higher level than the cluster has.
    *
    * @param replaced the node came back with an empty disk: the name is that of another peer, and
    *     this one is gone for good

@@ -1,6 +1,5 @@
 package io.tern.node.cluster;
 
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
@@ -40,7 +39,7 @@ final class LoadMonitor {
    * waits.
    */
   void record(List<PartitionId> crowded) {
-    if (recording.isDone() && FeatureLevel.PLACEMENT_BY_LOAD.in(ports.mirror().cluster().logic())) {
+    if (recording.isDone()) {
       put(
           BusyPartitions.attributes(
               Stream.concat(history.busy().stream(), crowded.stream()).toList()));

@@ -1,7 +1,6 @@
 package io.tern.node.cluster;
 
 import io.tern.node.catalogue.KnownCluster;
-import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand.AddPartitions;
 import io.tern.state.PartitionId;
 import io.tern.state.placement.ClusterView;
@@ -26,13 +25,13 @@ final class PartitionGrowth {
 
   /** Never waits. After a failure, the next round finds the same difference. */
   void round(KnownCluster known, ClusterView view) {
-    if (!asking.isDone() || !FeatureLevel.AUTOMATIC_PARTITIONS.in(known.logic())) {
+    if (!asking.isDone()) {
       return;
     }
     int partitions = known.dataPartitions();
     switch (view.settings().partitions()) {
       case UNDECIDED -> {
-        // Below the feature level, only an operator could add partitions.
+        // In the releases that recorded no choice, only an operator could add partitions.
         boolean isChosen =
             ports.lifecycle().choosesPartitions() || known.membership().addedPartitions() > 0;
         ask(new AddPartitions(partitions, !isChosen));

@@ -120,11 +120,10 @@ record Diagnosis(
               case STUCK_DISK, STUCK_LOOP, STUCK_WORKER, SLOW_DISK ->
                   peer.getDelayMillis() * HealthLimits.SLOWER_FACTOR < problem.millis();
               case UNREACHABLE ->
-                  (peer.hasCutOff() ? !peer.getCutOff() : hasFewerBrokenLinks(peer))
-                      && peer.getDelayMillis() < HealthLimits.STALL_MILLIS;
+                  !peer.getCutOff() && peer.getDelayMillis() < HealthLimits.STALL_MILLIS;
               case BROKEN_LINK ->
                   hasFewerBrokenLinks(peer)
-                      && !isSick(peer)
+                      && !peer.getCutOff()
                       && peer.getDelayMillis() < HealthLimits.STALL_MILLIS;
               case OUTDATED -> peer.getCatalogueIndex() > own.getCatalogueIndex();
             });
@@ -132,10 +131,5 @@ record Diagnosis(
 
   private boolean hasFewerBrokenLinks(HealthReport peer) {
     return peer.getBrokenLinks() < own.getBrokenLinks();
-  }
-
-  /** Whether the peer blames itself for its broken links. Older versions report only a stall. */
-  static boolean isSick(HealthReport peer) {
-    return peer.hasCutOff() ? peer.getCutOff() : peer.getStalled();
   }
 }

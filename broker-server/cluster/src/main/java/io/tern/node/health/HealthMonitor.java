@@ -185,7 +185,7 @@ final class HealthMonitor {
 
   private boolean isSick(String peer) {
     return peers.recent().stream()
-        .anyMatch(report -> report.getPeer().equals(peer) && Diagnosis.isSick(report));
+        .anyMatch(report -> report.getPeer().equals(peer) && report.getCutOff());
   }
 
   /** -1 without a replica: a node that was removed learns of no more changes. */

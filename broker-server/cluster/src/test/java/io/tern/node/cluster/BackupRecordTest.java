@@ -47,15 +47,15 @@ class BackupRecordTest {
           () -> NOW_MILLIS,
           catalogue::logic);
 
+  BackupRecordTest() {
+    catalogue.evolve(new Change.LogicAdvanced(FeatureLevel.newest()));
+  }
+
   private Reply apply(Command command) {
     log.add(command);
     Decision decision = catalogue.decide(command, EntryTime.ZERO);
     decision.changes().forEach(catalogue::evolve);
     return decision.reply();
-  }
-
-  private void upgrade() {
-    catalogue.evolve(new Change.LogicAdvanced(FeatureLevel.BACKUP_RECORD.level()));
   }
 
   private void record(RecordBackupRequest.Builder request) {
@@ -77,7 +77,6 @@ class BackupRecordTest {
 
   @Test
   void whatARequestLeavesOutStays() {
-    upgrade();
     assertThat(ageAndMaximum()).containsExactly(NEVER, NEVER);
     record(request().setMaxAgeSeconds(60));
     assertThat(ageAndMaximum()).containsExactly(NEVER, 60.0);
@@ -89,7 +88,6 @@ class BackupRecordTest {
 
   @Test
   void noMarkIsInTheFuture() {
-    upgrade();
     record(request().setBackup(BACKUP.toBuilder().setMarkMillis(Long.MAX_VALUE)));
     assertThat(backups.status().getNewest().getMarkMillis()).isEqualTo(NOW_MILLIS);
     assertThatThrownBy(() -> record(request().setMaxAgeSeconds(-1)))
@@ -97,29 +95,17 @@ class BackupRecordTest {
   }
 
   @Test
-  void nothingIsStoredBelowTheLevel() {
-    assertThatThrownBy(() -> record(request().setBackup(BACKUP)))
-        .hasMessageContaining("feature level " + FeatureLevel.BACKUP_RECORD.level());
-    assertThat(backups.status().hasNewest()).isFalse();
-  }
-
-  @Test
   void theFirstVersionsRecordIsStillWrittenAndRead() {
-    upgrade();
     record(request().setBackup(BACKUP).setMaxAgeSeconds(60));
-    assertThat(Base64.getEncoder().encodeToString(CommandCodec.encode(log.getFirst())))
+    assertThat(Base64.getEncoder().encodeToString(CommandCodec.encode(log.getLast())))
         .isEqualTo(GOLDEN);
     assertThat(CommandCodec.decodeCommand(Base64.getDecoder().decode(GOLDEN)))
-        .isEqualTo(log.getFirst());
+        .isEqualTo(log.getLast());
     assertThat(backups.status().getNewest()).isEqualTo(BACKUP);
   }
 
   @Test
-  void theClusterGetsOneIdAsSoonAsAllNodesKnowIds() {
-    upgrade();
-    record(request());
-    assertThat(backups.status().getClusterId()).isEmpty();
-    catalogue.evolve(new Change.LogicAdvanced(FeatureLevel.CLUSTER_IDENTITY.level()));
+  void theClusterGetsOneId() {
     record(request());
     String id = backups.status().getClusterId();
     record(request());
@@ -128,7 +114,6 @@ class BackupRecordTest {
 
   @Test
   void anIdOfTheFirstVersionIsRead() {
-    upgrade();
     var _ =
         apply(
             CommandCodec.decodeCommand(

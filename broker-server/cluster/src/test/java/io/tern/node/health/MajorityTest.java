@@ -39,14 +39,6 @@ class MajorityTest {
     assertOnlyTheseGiveWay(cluster, sick);
   }
 
-  @Test
-  void aNodeHandsOverToAnOlderVersionThatHasFewerBrokenLinks() {
-    SimulatedNodes cluster = new SimulatedNodes(3, 0);
-    cluster.all().subList(1, 3).forEach(node -> node.isOld = true);
-    separate(cluster, Set.of("n0"), PEER_PORT, Direction.INCOMING);
-    assertOnlyTheseGiveWay(cluster, Set.of("n0"));
-  }
-
   @Property(tries = 60)
   void aZoneOfAnySizeGivesWayToTheOthers(Input input) {
     int count = input.draw(integers(3, 12));

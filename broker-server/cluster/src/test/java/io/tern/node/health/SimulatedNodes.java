@@ -3,7 +3,6 @@ package io.tern.node.health;
 import static java.util.stream.Collectors.toSet;
 
 import io.tern.node.raft.RaftProgress;
-import io.tern.proto.peer.HealthReport;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.HealthLimits;
 import java.io.IOException;
@@ -81,9 +80,6 @@ final class SimulatedNodes {
     final String name;
     final HealthMonitor monitor;
 
-    /** Whether its reports lack what 0.3.0 does not send. */
-    boolean isOld;
-
     boolean isRunning;
     long probeMillis = 10;
     boolean isLoopBlocked;
@@ -119,13 +115,9 @@ final class SimulatedNodes {
       return (peer, own) -> {
         Node other = Objects.requireNonNull(nodes.get(peer));
         return other.isRunning && !cut.contains(new Link(this, other, number))
-            ? CompletableFuture.completedFuture(other.sent(other.monitor.compare(sent(own))))
+            ? CompletableFuture.completedFuture(other.monitor.compare(own))
             : CompletableFuture.failedFuture(new IOException("no connection"));
       };
-    }
-
-    private HealthReport sent(HealthReport report) {
-      return isOld ? report.toBuilder().clearCutOff().build() : report;
     }
 
     /** Every node has a replica of the catalogue, with or without a vote. */

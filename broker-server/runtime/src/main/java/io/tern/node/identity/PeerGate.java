@@ -7,6 +7,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.memory.BoundedMaps;
 import io.tern.proto.peer.ClusterIdentity;
 import io.tern.proto.peer.PeerIdentity;
+import io.tern.state.FeatureLevel;
 import io.tern.state.limits.ClusterLimits;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class PeerGate {
    */
   private final Map<String, String> answering = BoundedMaps.of(ClusterLimits.NODES);
 
+  private final OlderPeers older = new OlderPeers();
   private final Refusals refusals;
   private final WallClock clock;
   private final boolean isAlone;
@@ -44,7 +46,7 @@ public final class PeerGate {
   private PeerGate(
       PeerIdentity self, Map<String, String> listed, boolean isAlone, WallClock clock) {
     this.isAlone = isAlone;
-    this.self = self;
+    this.self = self.toBuilder().setKnownLevel(FeatureLevel.newest()).build();
     this.listed = Map.copyOf(listed);
     this.refusals = new Refusals(clock);
     this.clock = clock;
@@ -96,7 +98,7 @@ public final class PeerGate {
         isAlone
             ? Optional.of(
                 self.getPeer() + " runs as a single node. To add nodes, restart it with --cluster")
-            : PeerVerdict.ofCluster(self, caller);
+            : verdictOn(caller);
     if (refusal.isEmpty() && caller != null) {
       refusal =
           PeerVerdict.ofCallee(caller, caller.getCallee(), self)
@@ -109,10 +111,10 @@ public final class PeerGate {
     return refusal;
   }
 
-  /** Why an answer with this header must be ignored. An older version answers any caller. */
+  /** Why an answer with this header must be ignored. */
   Optional<String> checkAnswer(String callee, byte @Nullable [] header) {
     PeerIdentity other = parse(header);
-    Optional<String> refusal = PeerVerdict.ofCluster(self, other);
+    Optional<String> refusal = verdictOn(other);
     if (refusal.isEmpty() && other != null) {
       refusal = PeerVerdict.ofCallee(self, callee, other);
       if (refusal.isEmpty()) {
@@ -121,6 +123,18 @@ public final class PeerGate {
     }
     refusal.ifPresent(refusals::add);
     return refusal;
+  }
+
+  private Optional<String> verdictOn(@Nullable PeerIdentity other) {
+    if (self.getPeer().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<String> refusal = older.check(other);
+    return other == null ? refusal : refusal.or(() -> PeerVerdict.ofCluster(self, other));
+  }
+
+  public OlderPeers older() {
+    return older;
   }
 
   /** The node that was meant has refused a call of this one. */

@@ -4,7 +4,6 @@ import io.tern.proto.peer.ClusterIdentity;
 import io.tern.proto.peer.PeerIdentity;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether two nodes may work together, from what each states. Each method returns the
@@ -19,21 +18,9 @@ public final class PeerVerdict {
     return !one.getOrigin().equals(other.getOrigin()) || conflict(one.getId(), other.getId());
   }
 
-  /**
-   * Compares clusters and disks.
-   *
-   * @param other null for an older version, which states nothing
-   */
-  static Optional<String> ofCluster(PeerIdentity self, @Nullable PeerIdentity other) {
-    if (other == null) {
-      return self.getCluster().getOrigin().isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              "a node of an older version cannot belong to the cluster of "
-                  + self.getPeer()
-                  + ", which a newer version has restored. Upgrade it and empty its data directory");
-    }
-    if (self.getPeer().isEmpty() || other.getPeer().isEmpty()) {
+  /** Compares clusters and disks. */
+  static Optional<String> ofCluster(PeerIdentity self, PeerIdentity other) {
+    if (other.getPeer().isEmpty()) {
       return Optional.empty();
     }
     if (differ(self.getCluster(), other.getCluster())) {

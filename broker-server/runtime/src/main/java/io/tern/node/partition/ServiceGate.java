@@ -31,7 +31,8 @@ public final class ServiceGate implements LeaderComponent {
   private final Map<Integer, FeatureLevel> definitionLevels;
 
   /**
-   * @param definitionLevels of the services that have no storage, by their numbers
+   * @param definitionLevels by service number, for services without storage whose level is above
+   *     the oldest that is served
    */
   public ServiceGate(
       List<ServiceStorage<?, ?, ?, ?>> services, Map<Integer, FeatureLevel> definitionLevels) {
@@ -113,17 +114,13 @@ public final class ServiceGate implements LeaderComponent {
     }
 
     private @Nullable Reply resourceRefusal(ResourceKey key) {
-      if (key.kind() == ResourceKind.SERVICE_DEFINITION) {
-        int service = ServiceDefinitions.service(key);
-        FeatureLevel level = definitionLevels.get(service);
-        return level == null ? serviceRefusal(service) : levelRefusal(level);
+      if (key.kind() != ResourceKind.SERVICE_DEFINITION) {
+        return null;
       }
-      // The kinds up to those of access are checked by their senders.
-      return key.kind()
-          .level()
-          .filter(needed -> needed.level() > FeatureLevel.ACCESS.level())
-          .map(this::levelRefusal)
-          .orElse(null);
+      int service = ServiceDefinitions.service(key);
+      ServiceStorage<?, ?, ?, ?> storage = services.get(service);
+      FeatureLevel level = storage == null ? definitionLevels.get(service) : storage.level();
+      return level == null ? null : levelRefusal(level);
     }
 
     private @Nullable Reply serviceRefusal(int service) {
@@ -135,8 +132,11 @@ public final class ServiceGate implements LeaderComponent {
           : levelRefusal(storage.level());
     }
 
+    /** A leader raises an older partition before any other command, so it need not wait. */
     private @Nullable Reply levelRefusal(FeatureLevel level) {
-      return level.in(logic) ? null : Rejections.belowLevel(level);
+      return level.in(Math.max(logic, FeatureLevel.OLDEST_SERVED))
+          ? null
+          : Rejections.belowLevel(level);
     }
   }
 }

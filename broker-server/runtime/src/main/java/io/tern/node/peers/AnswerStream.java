@@ -32,9 +32,6 @@ public final class AnswerStream {
   /** The calls of a message that has come, in their order. */
   public List<PeerCall> calls(PeerCall message) {
     loop = PeerLoops.current();
-    if (message.getTakesBundles()) {
-      answers.mayBundle();
-    }
     return message.getBundleCount() == 0 ? List.of(message) : message.getBundleList();
   }
 

@@ -14,8 +14,7 @@ import java.util.function.Supplier;
 
 /**
  * Writes one side of a stream between nodes, in order. What gathers until the event loop comes to
- * it is encoded there, and goes as one message if the other node is known to take bundles. It holds
- * no more than there are calls under way.
+ * it is encoded there, and goes as one message. It holds no more than there are calls under way.
  */
 final class Bundler<T extends MessageLite> {
   private final Executor loop;
@@ -23,17 +22,11 @@ final class Bundler<T extends MessageLite> {
   private final Consumer<T> stream;
   private final Queue<Supplier<T>> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean due = new AtomicBoolean();
-  private volatile boolean bundles;
 
   Bundler(Executor loop, Function<List<T>, T> bundle, Consumer<T> stream) {
     this.loop = loop;
     this.bundle = bundle;
     this.stream = stream;
-  }
-
-  /** The other node has said that it takes bundles. */
-  void mayBundle() {
-    bundles = true;
   }
 
   /** From any thread; the message is made on the loop, and must not fail there. */
@@ -51,7 +44,7 @@ final class Bundler<T extends MessageLite> {
     for (Supplier<T> next = waiting.poll(); next != null; next = waiting.poll()) {
       T message = next.get();
       bytes += message.getSerializedSize();
-      if (!bundles || bytes > ClusterLimits.BUNDLE_BYTES) {
+      if (bytes > ClusterLimits.BUNDLE_BYTES) {
         write(gathered);
         bytes = message.getSerializedSize();
       }

@@ -204,7 +204,9 @@ final class PeerConnection {
           PeerGrpc.newStub(channel).withExecutor(Runnable::run).exchange(this);
       calls =
           new Bundler<>(
-              loop, all -> PeerCall.newBuilder().addAllBundle(all).build(), stream::onNext);
+              loop,
+              all -> PeerCall.newBuilder().addAllBundle(all).setTakesBundles(true).build(),
+              stream::onNext);
     }
 
     @Override
@@ -223,9 +225,6 @@ final class PeerConnection {
     }
 
     private void answered(PeerAnswer told) {
-      if (told.getTakesBundles()) {
-        calls.mayBundle();
-      }
       Pending call = pending.remove(told.getId());
       if (call == null) {
         return;

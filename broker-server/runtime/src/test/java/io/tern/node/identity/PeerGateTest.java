@@ -38,11 +38,31 @@ class PeerGateTest {
   }
 
   @Test
-  void onlyARestoredClusterRefusesOlderVersions() {
-    assertThat(node("n1", "d1", "", "a").checkCall(null)).isEmpty();
-    assertThat(node("n1", "d1", "", "a").checkAnswer("n2", null)).isEmpty();
-    assertThat(node("n1", "d1", "monday", "a").checkCall(null)).isPresent();
-    assertThat(node("n1", "d1", "monday", "a").checkAnswer("n2", null)).isPresent();
+  void aNodeThatStatesNoIdentityIsRefused() {
+    PeerGate gate = node("n1", "d1", "", "a");
+
+    assertThat(gate.checkCall(null)).contains(OlderPeers.REFUSAL);
+    assertThat(gate.checkAnswer("n2", null)).contains(OlderPeers.REFUSAL);
+    assertThat(gate.older().refused()).isDone();
+  }
+
+  @Test
+  void anEarlierReleaseIsRefusedOnlyWhileTheDataIsOld() {
+    PeerGate gate = node("n1", "d1", "", "a");
+    PeerGate current = node("n2", "d2", "", "a");
+    byte[] earlier = current.identity().toBuilder().clearKnownLevel().build().toByteArray();
+    gate.older().hasOldData(true);
+    assertAccepted(gate, current);
+    assertThat(gate.older().met()).isNotDone();
+
+    gate.older().hasOldData(false);
+    assertThat(gate.checkCall(earlier)).isEmpty();
+    assertThat(gate.older().met()).isDone();
+    assertThat(gate.older().refused()).isNotDone();
+
+    gate.older().hasOldData(true);
+    assertThat(gate.checkCall(earlier)).contains(OlderPeers.REFUSAL);
+    assertThat(gate.checkAnswer("n2", earlier)).contains(OlderPeers.REFUSAL);
   }
 
   @Test

@@ -49,7 +49,7 @@ class ServiceGateTest {
   private static final PartitionId SELF = new PartitionId(1);
   private static final Bytes WRITE = Bytes.of(new byte[] {1});
   private static final ServiceStorage<Bytes, Bytes, Bytes, Bytes> ECHO =
-      new ServiceStorage<>(1, FeatureLevel.SERVICES, _ -> new Echo(), new Unchanged());
+      new ServiceStorage<>(1, FeatureLevel.SAFE_DEFAULTS, _ -> new Echo(), new Unchanged());
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final ReplicatedMachine machine =
@@ -72,7 +72,8 @@ class ServiceGateTest {
               Throwable::printStackTrace));
 
   ServiceGateTest() {
-    new ServiceGate(List.of(ECHO), Map.of()).join(term);
+    new ServiceGate(List.of(ECHO), Map.of(3, FeatureLevel.SAFE_DEFAULTS, 4, FeatureLevel.SERVICES))
+        .join(term);
     term.begin(machine);
   }
 
@@ -98,27 +99,38 @@ class ServiceGateTest {
   @Test
   void nothingOfAServiceEntersTheLogBelowItsLevel() {
     ResourceKey key = ServiceDefinitions.key(1, "", "", "a");
-    ask(new Command.AdvanceLogic(FeatureLevel.SERVICES.level() - 1));
+    ask(new Command.AdvanceLogic(FeatureLevel.SAFE_DEFAULTS.level() - 1));
     logged.clear();
 
     for (Command command :
         List.of(
             ECHO.command(WRITE),
             new TopicDefinitionCommand.PutResource(key, 0, new TreeMap<>()),
-            new TopicDefinitionCommand.RemoveResource(key))) {
-      assertThat(ask(command)).isEqualTo(Rejections.belowLevel(FeatureLevel.SERVICES));
+            new TopicDefinitionCommand.RemoveResource(key),
+            new TopicDefinitionCommand.RemoveResource(ServiceDefinitions.key(3, "", "", "a")))) {
+      assertThat(ask(command)).isEqualTo(Rejections.belowLevel(FeatureLevel.SAFE_DEFAULTS));
     }
     assertThat(logged).isEmpty();
 
-    ask(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
+    ask(new Command.AdvanceLogic(FeatureLevel.SAFE_DEFAULTS.level()));
     assertThat(ask(ECHO.command(WRITE))).isEqualTo(new Reply.ServiceReply(1, WRITE));
     assertThat(ask(new Command.ServiceCommand(2, false, WRITE))).isInstanceOf(Reply.Rejected.class);
     assertThat(logged).hasSize(2);
   }
 
   @Test
+  void aPartitionCountsAsHavingTheOldestServedLevel() {
+    Command command =
+        new TopicDefinitionCommand.RemoveResource(ServiceDefinitions.key(4, "", "", "a"));
+
+    ask(command);
+
+    assertThat(logged).contains(command);
+  }
+
+  @Test
   void withoutRoomOnlyCommandsThatFreeSpaceAreAdmitted() {
-    ask(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
+    ask(new Command.AdvanceLogic(FeatureLevel.SAFE_DEFAULTS.level()));
 
     for (var state :
         List.of(AdmissionControl.State.DISK_FULL, AdmissionControl.State.MEMORY_FULL)) {
@@ -130,7 +142,7 @@ class ServiceGateTest {
 
   @Test
   void eachShareOfTheReserveIsBoundedAndRenewedByRoom() throws IOException {
-    ask(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
+    ask(new Command.AdvanceLogic(FeatureLevel.SAFE_DEFAULTS.level()));
     Command large = ECHO.command(Bytes.of(new byte[(int) DiskLimits.ALARM_RESERVE_BYTES / 16]));
     for (var state :
         List.of(AdmissionControl.State.DISK_FULL, AdmissionControl.State.MEMORY_FULL)) {
@@ -155,7 +167,7 @@ class ServiceGateTest {
 
   @Test
   void atTheQuotaOnlyAppendsToSegmentsAreRefused() {
-    ask(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
+    ask(new Command.AdvanceLogic(FeatureLevel.SAFE_DEFAULTS.level()));
     Bytes append = Bytes.of(new byte[2]);
 
     term.admission().is(AdmissionControl.State.SEGMENTS_FULL);

@@ -19,15 +19,7 @@ class BundlerTest {
           loop::add, all -> PeerAnswer.newBuilder().addAllBundle(all).build(), written::add);
 
   @Test
-  void aNodeThatDoesNotKnowBundlesGetsSingleMessages() {
-    write(1, 1, 1);
-
-    assertThat(written).extracting(PeerAnswer::getId).containsExactly(0L, 1L, 2L);
-  }
-
-  @Test
   void whatGathersGoesAsOneMessageInOrder() {
-    bundler.mayBundle();
 
     write(1, 1, 1);
 
@@ -40,7 +32,6 @@ class BundlerTest {
 
   @Test
   void aLargeOneGoesAlone() {
-    bundler.mayBundle();
 
     write(1, 1, ClusterLimits.BUNDLE_BYTES, 1, 1, 1);
 

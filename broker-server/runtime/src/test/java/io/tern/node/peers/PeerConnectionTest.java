@@ -9,9 +9,9 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.tern.node.config.WallClock;
+import io.tern.node.identity.OlderPeers;
 import io.tern.node.identity.PeerGate;
 import io.tern.node.raft.RaftFailure;
-import io.tern.proto.peer.ClusterIdentity;
 import io.tern.proto.peer.PeerAnswer;
 import io.tern.proto.peer.PeerCall;
 import io.tern.proto.peer.PeerGrpc;
@@ -180,15 +180,9 @@ class PeerConnectionTest {
   }
 
   @Test
-  void aRestoredNodeIgnoresTheAnswersOfAnOlderVersion() throws Exception {
-    PeerGate restored =
-        new PeerGate(
-            PeerIdentity.newBuilder()
-                .setPeer("n1")
-                .setCluster(ClusterIdentity.newBuilder().setOrigin("monday"))
-                .build(),
-            Map.of(),
-            WallClock.system());
+  void aNodeIgnoresAnswersThatStateNoIdentity() throws Exception {
+    PeerGate gate =
+        new PeerGate(PeerIdentity.newBuilder().setPeer("n1").build(), Map.of(), WallClock.system());
     Server older =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .addService(new AnswersEveryCall())
@@ -199,14 +193,14 @@ class PeerConnectionTest {
             "",
             NettyChannelBuilder.forAddress("127.0.0.1", older.getPort())
                 .usePlaintext()
-                .intercept(new GrpcIdentity.Calls(restored.callee("n2")))
+                .intercept(new GrpcIdentity.Calls(gate.callee("n2")))
                 .build(),
             PeerLoops.ALL.next(),
             WallClock.system());
     try {
       assertThat(connection.call(new PartitionId(1), 60_000, _ -> {}))
           .failsWithin(60, TimeUnit.SECONDS);
-      assertThat(restored.recentRefusal().orElseThrow()).contains("older version");
+      assertThat(gate.recentRefusal().orElseThrow()).contains(OlderPeers.REFUSAL);
     } finally {
       connection.close();
       older.shutdownNow();

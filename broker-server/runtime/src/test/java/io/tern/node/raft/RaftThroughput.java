@@ -103,7 +103,7 @@ final class RaftThroughput implements TermListener {
   private RaftPorts ports(RocksSettings rocks) {
     return new RaftPorts(
         rocks,
-        MachineFactory::real,
+        TestNode.served(MachineFactory::real),
         (command, failure) -> {
           throw new IllegalStateException("A rule failed: " + command, failure);
         },

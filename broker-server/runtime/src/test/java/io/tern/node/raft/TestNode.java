@@ -19,15 +19,20 @@ import io.tern.state.Bytes;
 import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryTime;
+import io.tern.state.FeatureLevel;
+import io.tern.state.MachineImage;
 import io.tern.state.PartitionId;
+import io.tern.state.PartitionImage;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.crossing.Crossing;
+import io.tern.state.crossing.CrossingImage;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.index.IndexCache;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.partition.PartitionMachine;
+import io.tern.state.topic.TopicsImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,12 +92,13 @@ public final class TestNode implements AutoCloseable, TermListener {
         peers.size() == 1
             ? RaftSettings.single(data)
             : new RaftSettings(data, 400, 800, 50, 300, 64 << 20, 600_000);
-    this.machine = machines.make(PARTITION, null, IndexCache.inMemory());
+    MachineFactory served = served(machines);
+    this.machine = served.make(PARTITION, null, IndexCache.inMemory());
     this.settings = settings.apply(base);
     this.ports =
         new RaftPorts(
             rocks,
-            machines,
+            served,
             (command, failure) -> {
               throw new AssertionError("a rule failed: " + command, failure);
             },
@@ -105,6 +111,21 @@ public final class TestNode implements AutoCloseable, TermListener {
             PeerGate.open(),
             names);
     this.raft = new RaftNode(this.settings, id, peers, founding, ports);
+  }
+
+  /** No leader raises the level here, and a partition below it would write no checkpoint. */
+  static MachineFactory served(MachineFactory machines) {
+    MachineImage first =
+        new PartitionImage(
+            EntryTime.ZERO,
+            0,
+            0,
+            List.of(),
+            TopicsImage.EMPTY,
+            CrossingImage.EMPTY,
+            FeatureLevel.OLDEST_SERVED);
+    return (partition, image, cache) ->
+        machines.make(partition, image == null && !partition.isCatalogue() ? first : image, cache);
   }
 
   public RaftNode raft() {

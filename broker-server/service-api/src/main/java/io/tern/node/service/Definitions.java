@@ -3,11 +3,7 @@ package io.tern.node.service;
 import io.tern.node.api.Caller;
 import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.CatalogueEdits.Edit;
-import io.tern.node.api.Replies;
-import io.tern.node.partition.RetryingBarrier;
 import io.tern.protocols.TernException;
-import io.tern.state.FeatureLevel;
-import io.tern.state.Rejections;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
@@ -29,10 +25,9 @@ public class Definitions<D extends Definition> extends DefinitionReader<D> {
    * How a type is stored.
    *
    * @param prefix begins the names in its keys; see {@link ServiceDefinitions#prefix}
-   * @param level from which all nodes know the type
    * @param subject what a busy catalogue's error calls a definition, such as "this table"
    */
-  public record Storage(String prefix, FeatureLevel level, String subject, Quota quota) {}
+  public record Storage(String prefix, String subject, Quota quota) {}
 
   /**
    * How many may exist.
@@ -71,7 +66,7 @@ public class Definitions<D extends Definition> extends DefinitionReader<D> {
 
   /** Deletes a definition, and returns it as it was. */
   public CompletableFuture<D> delete(Caller caller, DefinitionName name, Consumer<D> check) {
-    return replace(
+    return decide(
         caller,
         () -> {
           Stored<D> current = existing(name);
@@ -80,30 +75,15 @@ public class Definitions<D extends Definition> extends DefinitionReader<D> {
         });
   }
 
-  /** Runs an edit of what exists, which is decided on a mirror that is up to date. */
-  public <T> CompletableFuture<T> replace(Caller caller, Supplier<Edit<T>> decision) {
-    return commit(caller, () -> upToDate(caller.home()).thenApply(_ -> decision.get()));
-  }
-
-  /** The same for any edit. A new cluster reaches the level in a moment, so this waits for that. */
+  /** Runs an edit, which is decided on a mirror that is up to date. */
   public <T> CompletableFuture<T> decide(Caller caller, Supplier<Edit<T>> decision) {
-    RetryingBarrier level =
-        new RetryingBarrier(
-            () -> upToDate(caller.home()).thenRun(this::requireLevel), node.clock().real());
-    return commit(caller, () -> caller.bringHome(level.get()).thenApply(_ -> decision.get()));
+    return commit(caller, () -> upToDate(caller.home()).thenApply(_ -> decision.get()));
   }
 
   /** Every edit ends here. */
   protected <T> CompletableFuture<T> commit(
       Caller caller, Supplier<CompletableFuture<Edit<T>>> decision) {
     return edits.edit(caller, decision);
-  }
-
-  /** An older leader must not be sent the definition. */
-  private void requireLevel() {
-    if (!storage.level().in(node.mirror().cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(storage.level()));
-    }
   }
 
   public Stored<D> existing(DefinitionName name) {

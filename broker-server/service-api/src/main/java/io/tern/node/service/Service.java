@@ -13,7 +13,6 @@ import io.tern.node.partition.TimedWork;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
-import io.tern.state.FeatureLevel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -44,14 +43,6 @@ public interface Service extends TimedWork, AutoCloseable {
   /** Its state machine and codec; empty if it has no replicated state of its own. */
   default Optional<ServiceStorage<?, ?, ?, ?>> storage() {
     return Optional.empty();
-  }
-
-  /**
-   * For a service that has definitions in the catalogue and no storage: the level that they need,
-   * by the service's number.
-   */
-  default Map<Integer, FeatureLevel> definitionLevels() {
-    return Map.of();
   }
 
   /** Throws if the service's limits contradict each other or the node's configuration. */

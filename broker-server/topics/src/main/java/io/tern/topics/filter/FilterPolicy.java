@@ -1,7 +1,6 @@
 package io.tern.topics.filter;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.tern.state.limits.Limits;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,15 +25,9 @@ public final class FilterPolicy implements ParsedPolicy {
   /** Stored patterns may have any wildcards that SNS allows. */
   private static final Dialect EVENTS =
       new Dialect(
-          tree -> PolicySize.problemOfPattern(tree, FilterLimits.PATTERN_COMBINATIONS),
+          PolicySize::problemOfPattern,
           tree -> WildcardPoints.problem(tree).flatMap(_ -> WildcardComplexity.problem(tree)),
           Precision.DOUBLE);
-
-  private static final Dialect EVENTS_WITHIN_SNS =
-      new Dialect(
-          tree -> PolicySize.problemOfPattern(tree, Limits.FILTER_COMBINATIONS),
-          WildcardPoints::problem,
-          Precision.FIVE_DECIMALS);
 
   private final FilterScope scope;
   private final String text;
@@ -72,11 +65,6 @@ public final class FilterPolicy implements ParsedPolicy {
   /** An EventBridge pattern: a policy on the body, for {@link EventPatterns}. */
   public static ParsedPolicy parseEventPattern(String text) {
     return parse(text, FilterScope.MESSAGE_BODY, EVENTS);
-  }
-
-  /** Whether this pattern is also valid with SNS's limits on $or, wildcards and decimals. */
-  public boolean isPatternWithinSnsLimits() {
-    return parse(text, scope, EVENTS_WITHIN_SNS) instanceof FilterPolicy;
   }
 
   /**

@@ -35,8 +35,8 @@ final class PolicySize {
   }
 
   /** In an EventBridge pattern only the branches of $or count. */
-  static Optional<String> problemOfPattern(Json.Members pattern, int most) {
-    return tooComplex(combinations(pattern, 0), most);
+  static Optional<String> problemOfPattern(Json.Members pattern) {
+    return tooComplex(combinations(pattern, 0), FilterLimits.PATTERN_COMBINATIONS);
   }
 
   private static Optional<String> tooComplex(long combinations, int most) {

@@ -72,7 +72,6 @@ final class WideTopicWorkload implements LoadedWorkload {
   public void prepare() {
     DeviceTopic topic =
         new DeviceTopic(() -> context.clients().tern(context.grpcTargets().values()), name);
-    topic.awaitNewestLogic();
     // Concurrent calls would all find a small topic, which needs no list.
     topic.subscribe(topic.createEndpoints(0, BroadcastLimits.SMALL_TOPIC));
     List<String> arns = topic.subscribe(topic.createEndpoints(0, DEVICES));

@@ -54,13 +54,13 @@ class ClosedReleaseTest {
   }
 
   @Test
-  void theFirstReleaseIsUpgradedAndClosedUnderLoad() {
-    try (TernRelease tern = TernRelease.installFirstRelease(folder);
+  void anOpenClusterOfTheLastReleaseIsUpgradedAndClosedUnderLoad() {
+    try (TernRelease tern = TernRelease.installLastRelease(folder);
         SqsClient sqs = SdkClient.usual(tern.endpoint())) {
       String url = sqs.createQueue(r -> r.queueName("kept")).queueUrl();
       sqs.sendMessage(r -> r.queueUrl(url).messageBody("from before"));
       SdkLoad.unnoticed(
-          "first-release",
+          "last-release",
           tern.endpoint(),
           seen -> {
             tern.upgradeToThisVersion();

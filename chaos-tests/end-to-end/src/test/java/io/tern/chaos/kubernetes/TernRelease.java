@@ -34,7 +34,7 @@ final class TernRelease implements AutoCloseable {
   private static final Path VALUES =
       Checkout.tests("end-to-end/src/test/resources", "kubernetes.yaml");
   private static final Path ACCESS = VALUES.resolveSibling("kubernetes-access.yaml");
-  private static final String FIRST_RELEASE = "90938bb5";
+  private static final String LAST_RELEASE = "3c2aeee2";
   private static final String NODES = "--selector=app.kubernetes.io/component=node";
 
   private final Path kubeConfig;
@@ -57,28 +57,31 @@ final class TernRelease implements AutoCloseable {
   }
 
   /**
-   * The same with the chart of the first release, and its image that TERN_FIRST_IMAGE names.
+   * The same with the chart of the last release, and its image that TERN_OLD_IMAGE names. That
+   * cluster has no authentication, encryption or TLS.
    *
    * @param folder where that chart may lie
    */
-  static TernRelease installFirstRelease(Path folder) {
-    String image = System.getenv("TERN_FIRST_IMAGE");
+  static TernRelease installLastRelease(Path folder) {
+    String image = System.getenv("TERN_OLD_IMAGE");
     if (image == null) {
-      throw new TestAbortedException("TERN_FIRST_IMAGE is not set");
+      throw new TestAbortedException("TERN_OLD_IMAGE is not set");
     }
     String unpack = "git -C .. archive $0:deploy/helm tern | tar -x -C \"$1\"";
     Shell.run(
-        SETTLED_WITHIN, Map.of(), List.of("sh", "-c", unpack, FIRST_RELEASE, folder.toString()));
-    TernRelease first = planned();
-    first.chart = folder.resolve(NAME);
-    first.image = image;
-    return first.installed(3);
+        SETTLED_WITHIN, Map.of(), List.of("sh", "-c", unpack, LAST_RELEASE, folder.toString()));
+    TernRelease old = planned();
+    old.chart = folder.resolve(NAME);
+    old.image = image;
+    old.values.putAll(
+        Map.of("access.mode", "open", "encryption.makeSecret", false, "tls.nodes", "none"));
+    return old.installed(3);
   }
 
   void upgradeToThisVersion() {
     chart = CHART;
     image = Objects.requireNonNull(System.getenv("TERN_IMAGE"));
-    set("access.mode", "open");
+    upgrade();
   }
 
   private static TernRelease planned() {

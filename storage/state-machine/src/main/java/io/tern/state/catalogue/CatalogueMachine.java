@@ -8,6 +8,7 @@ import io.tern.state.ClockRules;
 import io.tern.state.Command;
 import io.tern.state.Decision;
 import io.tern.state.EntryTime;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
@@ -23,6 +24,7 @@ import io.tern.state.index.MemoryRows;
 import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +74,10 @@ public final class CatalogueMachine implements ReplicatedMachine {
   /** Uses the clock of the state, which is not older than the entry's time. */
   @Override
   public Decision decide(Command command, EntryTime time) {
+    Optional<FeatureLevel> lacked = state.rules().lackedBy(command);
+    if (lacked.isPresent()) {
+      return Decision.reply(Rejections.belowLevel(lacked.get()));
+    }
     return switch (command) {
       case Command.CreateQueue c -> QueueRules.create(state, c);
       case Command.SetQueueAttributes c -> QueueRules.setAttributes(state, c);

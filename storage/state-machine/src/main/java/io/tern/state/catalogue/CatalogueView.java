@@ -5,6 +5,7 @@ import io.tern.state.EntryTime;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
+import io.tern.state.RuleSet;
 import io.tern.state.crossing.CrossingView;
 import java.util.Collection;
 import java.util.List;
@@ -47,6 +48,10 @@ public interface CatalogueView {
 
   /** The level of logic that this entry is decided with. */
   int logic();
+
+  default RuleSet rules() {
+    return new RuleSet(logic());
+  }
 
   TopicDefinitionsView topics();
 

@@ -12,8 +12,8 @@ public final class FeatureGate {
    * have a replica. A data partition may be raised to the level that the catalogue has, since no
    * node that knows less can register from then on.
    *
-   * @param voters all peers that have replicas by configuration or record; one that never
-   *     registered is of a version without gates
+   * @param voters all peers that have replicas by configuration or record; the version of one that
+   *     has not registered is unknown
    */
   public static int proposable(MembershipView membership, Collection<PeerId> voters) {
     boolean unknown = voters.stream().anyMatch(peer -> membership.node(peer) == null);

@@ -2,7 +2,6 @@ package io.tern.state.catalogue;
 
 import io.tern.state.Change;
 import io.tern.state.Decision;
-import io.tern.state.FeatureLevel;
 import io.tern.state.RecipientChange;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicDefinitionChange;
@@ -35,7 +34,7 @@ final class ListRules {
             ? BroadcastLimits.SMALL_TOPIC
             : 2;
     boolean joins =
-        FeatureLevel.SUBSCRIBER_LISTS.in(state.logic())
+        state.rules().hasSubscriberLists()
             && SubscriberLists.takes(protocol)
             && !SubscriptionAttributes.hasFilterPolicy(attributes)
             && !TopicAttributes.isFifo(topic.attributes())
@@ -57,7 +56,7 @@ final class ListRules {
       SubscriptionDefinition confirmed) {
     long version = state.nextQueue();
     List<String> names = SubscriberLists.namesFor(confirmed.protocol(), confirmed.endpoint());
-    String name = FeatureLevel.DESTINATIONS.in(state.logic()) ? names.getLast() : names.getFirst();
+    String name = state.rules().hasListsByApplication() ? names.getLast() : names.getFirst();
     SubscriptionDefinition before = listOf(state, confirmed);
     if (before != null && !before.endpoint().equals(name)) {
       before = null;
@@ -141,7 +140,7 @@ final class ListRules {
 
   /** Whether {@link #tick} has work. */
   static boolean hasWork(CatalogueView state) {
-    return FeatureLevel.SUBSCRIBER_LISTS.in(state.logic())
+    return state.rules().hasSubscriberLists()
         && (state.topics().hasDeletedLists() || !state.topics().endpointsInMemory(1).isEmpty());
   }
 

@@ -3,7 +3,6 @@ package io.tern.state.catalogue;
 import io.tern.state.Change;
 import io.tern.state.Command.AdvanceLogic;
 import io.tern.state.Decision;
-import io.tern.state.FeatureLevel;
 import io.tern.state.FeatureLevelRules;
 import io.tern.state.MembershipChange.NodeDefined;
 import io.tern.state.MembershipChange.NodeForgotten;
@@ -126,7 +125,7 @@ final class MembershipRules {
     if (node.state().isGone() || command.state() == NodeState.LOST) {
       return refused("The peer " + command.peer().text() + " cannot become " + command.state());
     }
-    if (FeatureLevel.BOUNDED_MOVES.in(state.logic())
+    if (state.rules().checksStayingNodes()
         && command.staying().stream()
             .map(state.membership()::node)
             .anyMatch(other -> other == null || other.state().isGone())) {
@@ -145,10 +144,8 @@ final class MembershipRules {
   }
 
   private static Decision add(CatalogueView state, AddPartitions command) {
-    FeatureLevel needed =
-        command.automatic() ? FeatureLevel.AUTOMATIC_PARTITIONS : FeatureLevel.MOVING_REPLICAS;
-    if (state.dataPartitions() == 0 || !needed.in(state.logic())) {
-      return closed();
+    if (state.dataPartitions() == 0) {
+      return refused("The cluster is not initialized yet.");
     }
     ClusterSettings settings = state.membership().settings();
     if (command.automatic() && settings.partitions() == PartitionChoice.FIXED) {
@@ -168,16 +165,13 @@ final class MembershipRules {
     }
     PartitionChoice choice =
         command.automatic() ? PartitionChoice.AUTOMATIC : PartitionChoice.FIXED;
-    if (FeatureLevel.AUTOMATIC_PARTITIONS.in(state.logic()) && choice != settings.partitions()) {
+    if (state.rules().recordsPartitionChoice() && choice != settings.partitions()) {
       changes.add(new SettingsChanged(settings.with(choice)));
     }
     return Decision.done(changes);
   }
 
   private static Decision record(CatalogueView state, Placement next) {
-    if (!FeatureLevel.MOVING_REPLICAS.in(state.logic())) {
-      return closed();
-    }
     Placement now = state.membership().placement(next.partition());
     if (now.equals(next)) {
       return Decision.reply(new Reply.Done());
@@ -218,12 +212,6 @@ final class MembershipRules {
     return settings.equals(state.membership().settings())
         ? Decision.reply(new Reply.Done())
         : Decision.done(List.of(new SettingsChanged(settings)));
-  }
-
-  private static Decision closed() {
-    return refused(
-        "Replicas cannot be moved until every node of the cluster has registered with"
-            + " a version that supports it.");
   }
 
   private static Decision refused(String why) {

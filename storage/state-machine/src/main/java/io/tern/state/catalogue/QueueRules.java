@@ -9,7 +9,6 @@ import io.tern.state.Command.SetQueueAttributes;
 import io.tern.state.Command.TagQueue;
 import io.tern.state.Command.UntagQueue;
 import io.tern.state.Decision;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.Rejections;
@@ -38,7 +37,7 @@ final class QueueRules {
     }
     SortedMap<String, String> given = new TreeMap<>(command.attributes());
     String region =
-        FeatureLevel.SAFE_DEFAULTS.in(state.logic()) ? given.remove(QueueAttributes.REGION) : null;
+        state.rules().recordsQueueRegions() ? given.remove(QueueAttributes.REGION) : null;
     return switch (QueueAttributes.checkNew(command.name().name(), given)) {
       case Refused refused -> refused(refused);
       case Accepted checked -> {

@@ -1,8 +1,5 @@
 package io.tern.state.catalogue;
 
-import io.tern.state.FeatureLevel;
-import java.util.Optional;
-
 /**
  * What a resource is: of mobile push and text messages, of access to the cluster, of a service, or
  * about backups.
@@ -32,33 +29,6 @@ public enum ResourceKind {
   BUSY_PARTITIONS,
   /** See {@link EndpointEvent}. */
   ENDPOINT_EVENT;
-
-  /** The level of logic from which every node can decode it; empty if every version can. */
-  public Optional<FeatureLevel> level() {
-    return switch (this) {
-      case PLATFORM_APPLICATION,
-          PLATFORM_ENDPOINT,
-          SMS_ATTRIBUTES,
-          OPTED_OUT_NUMBER,
-          SANDBOX_NUMBER ->
-          Optional.empty();
-      case ACCESS_SETTINGS,
-          USER,
-          ACCESS_KEY,
-          GROUP,
-          ROLE,
-          ACCESS_POLICY,
-          IDENTITY_PROVIDER,
-          ACCOUNT,
-          CLUSTER_KEY ->
-          Optional.of(FeatureLevel.ACCESS);
-      case SERVICE_DEFINITION -> Optional.of(FeatureLevel.SERVICES);
-      case BACKUP_RECORD -> Optional.of(FeatureLevel.BACKUP_RECORD);
-      case BUSY_PARTITIONS -> Optional.of(FeatureLevel.PLACEMENT_BY_LOAD);
-      case ENDPOINT_EVENT -> Optional.of(FeatureLevel.ENDPOINT_EVENTS);
-      case LOG_READER -> Optional.of(FeatureLevel.LOG_READERS);
-    };
-  }
 
   /** Whether it says who may do what, or keeps a secret. */
   public boolean isOfAccess() {

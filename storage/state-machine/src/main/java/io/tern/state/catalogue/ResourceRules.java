@@ -2,7 +2,6 @@ package io.tern.state.catalogue;
 
 import io.tern.state.Change;
 import io.tern.state.Decision;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.RecipientChange;
 import io.tern.state.Rejections;
@@ -34,14 +33,6 @@ final class ResourceRules {
   private ResourceRules() {}
 
   static Decision put(CatalogueView state, PutResource command) {
-    FeatureLevel level = command.key().kind().level().orElse(null);
-    if (level != null && !level.in(state.logic())) {
-      return level != FeatureLevel.ACCESS
-          ? Decision.reply(Rejections.belowLevel(level))
-          : Rejections.of(
-              ErrorCode.SERVICE_UNAVAILABLE,
-              "A node runs an older version that does not support users and access keys.");
-    }
     ResourceDefinition known = state.topics().resource(command.key());
     long revision = known == null ? 0 : known.revision();
     if (revision != command.expectedRevision() || isOrphan(state, command.key())) {
@@ -56,7 +47,7 @@ final class ResourceRules {
             command.key(),
             revision + 1,
             Collections.unmodifiableSortedMap(new TreeMap<>(command.attributes())));
-    if (command.key().application() != null && FeatureLevel.SUBSCRIBER_LISTS.in(state.logic())) {
+    if (command.key().application() != null && state.rules().hasSubscriberLists()) {
       List<Change> changes = ListRules.stored(next);
       return known != null && known.attributes().equals(next.attributes())
           ? Decision.done(changes)
@@ -83,7 +74,7 @@ final class ResourceRules {
         return ServiceDefinitionRules.remove(state, command.key(), home.get());
       }
       changes.add(new ResourceUndefined(command.key()));
-      if (FeatureLevel.SUBSCRIBER_LISTS.in(state.logic())
+      if (state.rules().hasSubscriberLists()
           && (command.key().application() != null
               || command.key().kind() == ResourceKind.PLATFORM_APPLICATION)) {
         changes.add(new RecipientChange.EndpointsRemoved(command.key()));
@@ -106,13 +97,13 @@ final class ResourceRules {
     ResourceDefinition application = key == null ? null : state.topics().resource(key);
     if (application == null
         || EndpointEvent.topicArn(application, type).isEmpty()
-        || !FeatureLevel.ENDPOINT_EVENTS.in(state.logic())) {
+        || !state.rules().recordsEndpointEvents()) {
       return Decision.done(changes);
     }
     SortedMap<ResourceKey, ResourceDefinition> waiting = state.topics().events(application.key());
     long number = waiting.isEmpty() ? 0 : EndpointEvent.number(waiting.lastKey()) + 1;
     boolean areManyWaiting =
-        FeatureLevel.BOUNDED_MOVES.in(state.logic())
+        state.rules().limitsAllEndpointEvents()
             && state.topics().waitingEvents() >= PushLimits.WAITING_EVENTS;
     int most = areManyWaiting ? PushLimits.LEAST_WAITING_EVENTS : PushLimits.WAITING_EVENTS;
     if (number > 0 && number - EndpointEvent.number(waiting.firstKey()) >= most) {
@@ -131,9 +122,6 @@ final class ResourceRules {
 
   /** Decides every step against the same state, which is right because their keys differ. */
   static Decision change(CatalogueView state, ChangeResources command) {
-    if (!FeatureLevel.IAM.in(state.logic())) {
-      return Decision.reply(Rejections.belowLevel(FeatureLevel.IAM));
-    }
     Set<ResourceKey> keys = new TreeSet<>();
     List<Change> changes = new ArrayList<>();
     for (ResourceStep step : command.steps()) {

@@ -5,14 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tern.state.Bytes;
 import io.tern.state.Change;
 import io.tern.state.Decision;
-import io.tern.state.FeatureLevel;
-import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicDefinitionChange.SigningKeyAdded;
 import io.tern.state.TopicDefinitionChange.SubscriptionDefined;
 import io.tern.state.TopicDefinitionCommand.SealSecret;
-import io.tern.state.limits.ErrorCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +18,6 @@ final class SecretRules {
   private SecretRules() {}
 
   static Decision seal(CatalogueView state, Bytes sealingKey, SealSecret command) {
-    if (!FeatureLevel.ACCESS.in(state.logic())) {
-      return Rejections.of(
-          ErrorCode.SERVICE_UNAVAILABLE,
-          "A node runs an older version that does not support encryption.");
-    }
     Bytes sealed = command.sealed();
     Change change =
         switch (command.secret()) {

@@ -3,7 +3,6 @@ package io.tern.state.catalogue;
 import io.tern.state.Change;
 import io.tern.state.Decision;
 import io.tern.state.Effect;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
@@ -40,7 +39,7 @@ final class ServiceDefinitionRules {
           ErrorCode.INVALID_PARAMETER_VALUE,
           "The name of a service's definition must begin with the service's number and a slash.");
     }
-    if (known != null && FeatureLevel.STREAMS.in(state.logic())) {
+    if (known != null && state.rules().comparesDefinitionIds()) {
       String id = ServiceDefinitions.ID;
       if (!Objects.equals(known.attributes().get(id), asked.attributes().get(id))) {
         return Decision.reply(new Reply.Outdated());

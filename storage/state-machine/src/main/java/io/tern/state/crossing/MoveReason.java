@@ -18,7 +18,7 @@ public enum MoveReason {
   UNDELIVERED,
   /**
    * A subscription's dead letter goes back to its delivery queue. Unlike a redriven message, it
-   * stays a notification. Needs {@code FeatureLevel.SUBSCRIPTION_REDRIVE}.
+   * stays a notification.
    */
   REDELIVERY,
 

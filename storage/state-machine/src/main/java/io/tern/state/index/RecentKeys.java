@@ -39,7 +39,7 @@ public final class RecentKeys {
   void advance(long nowMillis) {
     long before = period;
     period = periodOf(nowMillis);
-    if (cache.isPaging() && before > 0 && period > before) {
+    if (before > 0 && period > before) {
       cache.rows().deleteRange(key(before - 1, 0, 0, 0), key(period - 1, 0, 0, 0));
     }
   }

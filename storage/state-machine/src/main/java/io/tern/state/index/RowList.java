@@ -28,24 +28,6 @@ final class RowList {
     bytes += row.countedBytes;
   }
 
-  /** Moves all rows of the other list to the end of this one. */
-  void takeAll(RowList other) {
-    if (other.oldest == null) {
-      return;
-    }
-    other.oldest.older = newest;
-    if (newest == null) {
-      oldest = other.oldest;
-    } else {
-      newest.newer = other.oldest;
-    }
-    newest = other.newest;
-    bytes += other.bytes;
-    other.oldest = null;
-    other.newest = null;
-    other.bytes = 0;
-  }
-
   void remove(CachedRow row) {
     if (row.older == null) {
       oldest = row.newer;

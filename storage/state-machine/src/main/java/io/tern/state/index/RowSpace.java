@@ -23,12 +23,10 @@ public final class RowSpace {
   private final byte kind;
   private @Nullable SequencedMap<Object, CachedRow> cached;
   private int mostCached;
-  private long cachedBytes;
   private long lastPage;
   private long names;
   private int cachedNames;
   private boolean mayHaveRows;
-  private boolean startsPinned;
 
   /**
    * @param kind tells the spaces of one owner apart
@@ -39,28 +37,12 @@ public final class RowSpace {
     this.kind = (byte) kind;
   }
 
-  /** A space whose rows stay in the heap until {@link IndexCache#startPagingAll}. */
-  public static RowSpace pinned(IndexCache cache, long owner, char kind) {
-    RowSpace space = new RowSpace(cache, owner, kind);
-    space.startsPinned = true;
-    return space;
-  }
-
-  public boolean isPinned() {
-    return startsPinned && !cache.isPagingAll();
-  }
-
   public IndexCache cache() {
     return cache;
   }
 
   public long owner() {
     return owner;
-  }
-
-  /** The heap that it takes and that the cache cannot free. */
-  public long heldBytes() {
-    return cache.isPaging() && !isPinned() ? 0 : cachedBytes;
   }
 
   public <R extends CachedRow> @Nullable R named(
@@ -186,12 +168,10 @@ public final class RowSpace {
 
   private void link(CachedRow row) {
     row.countedBytes = CachedRow.BYTES + (int) row.heapBytes();
-    cachedBytes += row.countedBytes;
     cache.listOf(row).add(row);
   }
 
   private void unlink(CachedRow row) {
-    cachedBytes -= row.countedBytes;
     cache.listOf(row).remove(row);
   }
 

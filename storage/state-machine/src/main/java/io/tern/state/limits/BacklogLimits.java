@@ -34,12 +34,6 @@ public final class BacklogLimits {
   /** Memory is short when less than this part of its limit is free. */
   public static final int SHORT_MEMORY_PERCENT = 20;
 
-  /** From this part of a queue's cap on, publishes to it are throttled. */
-  public static final int CAP_THROTTLE_PERCENT = 80;
-
-  /** From this part on, notifications that are already acknowledged wait in their outbox. */
-  public static final int CAP_HOLD_PERCENT = 95;
-
   /** By how much changed settings may grow the catalogue while memory is full. */
   public static final long SETTINGS_ALLOWANCE_BYTES = 2L << 20;
 

@@ -1,6 +1,6 @@
 package io.tern.state.limits;
 
-/** The limits of the index of messages, once it is stored in rows. */
+/** The limits of the index of messages. */
 public final class IndexLimits {
   /**
    * Messages that expire or become visible in one step. Replicas must agree, so a change needs a
@@ -28,9 +28,6 @@ public final class IndexLimits {
 
   /** The heap of a partition's changed rows, which a checkpoint has to write. */
   public static final long DIRTY_BYTES = 1 << 20;
-
-  /** So much of an index that was all in memory is written with each entry. */
-  public static final long MIGRATION_BYTES = 512 << 10;
 
   /** Towards the next checkpoint, each change and each access to a row counts as so much log. */
   public static final int REPLAY_WEIGHT_BYTES = 256;

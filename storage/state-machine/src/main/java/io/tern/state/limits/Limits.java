@@ -166,20 +166,8 @@ public final class Limits {
   /** Commands that may wait for a partition's leader before callers are refused. */
   public static final int WAITING_COMMANDS = 65_536;
 
-  /** Messages of a queue that may be delayed at once, until the index has rows. */
-  public static final int DELAYED_MESSAGES = 1_000_000;
-
-  /** Messages of a FIFO queue, until the index has rows. */
-  public static final long FIFO_MESSAGES = 20_000_000;
-
-  /** Sends that a FIFO queue remembers, until the index has rows. */
-  public static final int REMEMBERED_SENDS = 4_000_000;
-
   /** Sends that are forgotten later than they could be, so that it happens in few steps. */
   public static final long FORGETTING_MILLIS = 5_000;
-
-  /** Below level 30, receives that a FIFO queue remembers; beyond, the oldest are forgotten. */
-  public static final int RECEIVE_ATTEMPTS = 10_000;
 
   /** Dead letters that one receive moves away, besides the messages it returns. */
   public static final int DEAD_LETTERS_PER_RECEIVE = 100;

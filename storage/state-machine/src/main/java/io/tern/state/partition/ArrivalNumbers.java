@@ -2,7 +2,6 @@ package io.tern.state.partition;
 
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;
-import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.Deduplication;
 import io.tern.state.queue.QueueView;
@@ -51,14 +50,12 @@ final class ArrivalNumbers {
   /** Whether the queue's limits allow it another message of the queue's own delay. */
   boolean hasRoom(QueueId queue, QueueSettings settings) {
     QueueView held = definitions.held(queue);
-    if (held == null || state.hasIndexRows()) {
+    if (held == null) {
       return true;
     }
-    if (settings.delayMillis() > 0 && held.delayed() >= Limits.DELAYED_MESSAGES) {
+    if (settings.delayMillis() > 0 && held.delayed() >= state.rules().mostDelayed()) {
       return false;
     }
-    long messages = held.visible() + held.inFlight() + held.delayed();
-    return !settings.fifo()
-        || (messages < Limits.FIFO_MESSAGES && held.rememberedSends() < Limits.REMEMBERED_SENDS);
+    return !settings.fifo() || !SendRules.isFullFifo(state, held);
   }
 }

@@ -1,7 +1,6 @@
 package io.tern.state.partition;
 
 import io.tern.state.Change;
-import io.tern.state.FeatureLevel;
 import io.tern.state.QueueId;
 import io.tern.state.TopicChange.BodiesChecked;
 import io.tern.state.TopicChange.BodiesForgotten;
@@ -32,7 +31,7 @@ final class BodyRules {
         changes.add(new PublishesForgotten(topic.topic(), upTo));
       }
       publishes += topic.rememberedPublishes();
-      if (state.hasIndexRows() && publishes >= IndexLimits.STEP_SENDS) {
+      if (publishes >= state.rules().stepSends()) {
         break;
       }
     }
@@ -96,7 +95,7 @@ final class BodyRules {
   /** An outbox, the archive or a replay needs the bodies from this one on. */
   private static long keptFrom(PartitionView state, TopicView topic) {
     long waiting =
-        FeatureLevel.KEPT_ON_THE_WAY.in(state.logic())
+        state.rules().keepsMessagesInTransit()
             ? state.crossing().lowestBody(topic.topic())
             : state.crossing().oldestBody(topic.topic());
     return Math.min(waiting, topic.archivedFrom(state.retentionMillis()));

@@ -125,7 +125,8 @@ final class MoveTaskRules {
       return Decision.reply(new MoveTaskStands(task, List.of()));
     }
     boolean more = false;
-    for (Candidate candidate : queue.movable(floor, task.lastNumber(), max, state.hasIndexRows())) {
+    for (Candidate candidate :
+        queue.movable(floor, task.lastNumber(), max, state.rules().hasBoundedSteps())) {
       more = true;
       if (!removeIfExpired(candidate.number()) && !move(candidate.number())) {
         break;

@@ -5,7 +5,6 @@ import io.tern.state.Change.MessageParked;
 import io.tern.state.Change.OutboxAppended;
 import io.tern.state.Effect;
 import io.tern.state.Effect.OutboxGrew;
-import io.tern.state.FeatureLevel;
 import io.tern.state.MoveTarget;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
@@ -36,9 +35,9 @@ final class Parking {
     this.state = state;
   }
 
-  /** How old a message is that leaves its queue; without the gate the wall clock tells later. */
+  /** How old a message is that leaves its queue. In old logs, the wall clock tells that later. */
   long ageMillis(QueueView queue, long number) {
-    return FeatureLevel.KEPT_ON_THE_WAY.in(state.logic())
+    return state.rules().keepsMessagesInTransit()
         ? Math.max(0, state.retentionMillis() - queue.sentAtMillis(number))
         : ParkedMessage.UNKNOWN_AGE;
   }
@@ -48,7 +47,7 @@ final class Parking {
    * waited for each other would wait for ever, and so would one from a partition to itself.
    */
   boolean takesOnward(PartitionId destination) {
-    return FeatureLevel.KEPT_ON_THE_WAY.in(state.logic())
+    return state.rules().keepsMessagesInTransit()
         ? !state.crossing().isOverfull(destination)
         : !state.crossing().isFull(destination);
   }
@@ -58,7 +57,7 @@ final class Parking {
    * Moving copies its body, although the command is tiny.
    */
   boolean reserve(QueueId queue, long number) {
-    if (!FeatureLevel.BOUNDED_MOVES.in(state.logic())) {
+    if (!state.rules().boundsMoves()) {
       return true;
     }
     long bytes = reservedBytes + state.sizes().bytesAtMost(queue, number);
@@ -90,8 +89,7 @@ final class Parking {
       hold(queue);
       return null;
     }
-    long bytes =
-        FeatureLevel.BOUNDED_MOVES.in(state.logic()) ? state.sizes().bytesAtMost(queue, number) : 0;
+    long bytes = state.rules().boundsMoves() ? state.sizes().bytesAtMost(queue, number) : 0;
     parkedBytes += bytes;
     return new MessageParked(
         queue, number, destination, next(destination), crossing.withBytes(bytes));

@@ -141,10 +141,8 @@ public final class PartitionMachine implements ReplicatedMachine {
 
   @Override
   public PartitionImage currentImage() {
-    if (cache.isPaging()) {
-      cache.flush();
-    }
-    return state.image(!cache.isPaging()).withServices(services.images());
+    cache.flush();
+    return state.image(/* isComplete= */ false).withServices(services.images());
   }
 
   @Override
@@ -260,10 +258,7 @@ public final class PartitionMachine implements ReplicatedMachine {
     long forgetAt =
         Math.min(state.times().nextForgettingMillis(), state.topics().nextForgettingMillis());
     long checkAt = Math.min(state.topics().nextCheckMillis(), services.nextWakeUpMillis());
-    long releaseAt =
-        state.hasIndexRows() && state.times().hasManyHidden()
-            ? nextVisibleAtMillis()
-            : Long.MAX_VALUE;
+    long releaseAt = state.times().hasManyHidden() ? nextVisibleAtMillis() : Long.MAX_VALUE;
     long dueAt = Math.min(Math.min(expireAt, forgetAt), Math.min(checkAt, releaseAt));
     return Math.min(dueAt, state.times().nextAttemptsMillis());
   }
@@ -272,16 +267,11 @@ public final class PartitionMachine implements ReplicatedMachine {
   public boolean hasOverdueWork() {
     long forgetAt =
         Math.min(state.times().nextForgettingMillis(), state.topics().nextForgettingMillis());
-    long freeAt =
-        state.hasSizes()
-            ? Math.min(state.topics().nextCheckMillis(), state.times().nextAttemptsMillis())
-            : Long.MAX_VALUE;
-    return state.hasIndexRows()
-        && (Math.min(nextVisibleAtMillis(), Math.min(forgetAt, freeAt))
-                <= state.clock().queueMillis()
-            || state.sizes().hasRemovals()
-            || state.times().nextExpiryMillis() <= state.retentionMillis()
-            || cache.migratingBytes() > 0);
+    long freeAt = Math.min(state.topics().nextCheckMillis(), state.times().nextAttemptsMillis());
+    return Math.min(nextVisibleAtMillis(), Math.min(forgetAt, freeAt))
+            <= state.clock().queueMillis()
+        || state.sizes().hasRemovals()
+        || state.times().nextExpiryMillis() <= state.retentionMillis();
   }
 
   /** The partitions for which something waits in an outbox, lowest first. */

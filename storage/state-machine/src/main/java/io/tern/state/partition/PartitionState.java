@@ -29,7 +29,6 @@ import io.tern.state.TopicChange;
 import io.tern.state.TopicChange.NotificationStored;
 import io.tern.state.crossing.CrossingState;
 import io.tern.state.index.IndexCache;
-import io.tern.state.limits.IndexLimits;
 import io.tern.state.queue.FifoQueue;
 import io.tern.state.queue.MessageQueue;
 import io.tern.state.queue.QueueGauge;
@@ -84,7 +83,6 @@ final class PartitionState implements PartitionView {
     restored = image.restored();
     crossing = CrossingState.of(image.crossing());
     cache.advance(now());
-    cache.startPagingAt(logic);
     for (QueueImage queue : image.queues()) {
       hold(MessageQueue.of(cache, queue, now()));
       cache.trim();
@@ -110,7 +108,7 @@ final class PartitionState implements PartitionView {
         firstNumber,
         restored,
         List.of(),
-        hasSizes() ? sizes.image(isComplete) : Bytes.EMPTY);
+        rules().recordsSizes() ? sizes.image(isComplete) : Bytes.EMPTY);
   }
 
   void evolve(Change change) {
@@ -118,7 +116,7 @@ final class PartitionState implements PartitionView {
     switch (change) {
       case Change.PartitionChange partition -> {
         evolvePartition(partition);
-        if (hasSizes()) {
+        if (rules().recordsSizes()) {
           sizes.evolve(partition);
         }
       }
@@ -154,21 +152,22 @@ final class PartitionState implements PartitionView {
       case NotificationStored c -> {
         store(c.queue(), c.number(), c.visibleAtMillis(), c.retentionMillis(), c.group());
         if (!sizes.bodies().isCounted(c.notification().topic(), c.notification().body())) {
-          topics.evolve(c, clock);
+          topics.evolve(c, clock, rules());
         }
       }
-      case TopicChange c -> topics.evolve(c, clock);
+      case TopicChange c -> topics.evolve(c, clock, rules());
       case Change.ServiceChange _ -> {} // PartitionServices holds that state.
       case MessagesExpired c -> on(c.queue(), queue -> queue.removeUpTo(c.upTo()));
       case DeduplicationRemembered c ->
           onFifo(
               c.queue(),
               queue ->
-                  queue.remember(new RememberedSend(c.number(), c.deduplication(), c.atMillis())));
+                  queue.remember(
+                      new RememberedSend(c.number(), c.deduplication(), c.atMillis()), rules()));
       case DeduplicationForgotten c -> onFifo(c.queue(), queue -> queue.forgetSends(c.upTo()));
       case AttemptRemembered c -> {
         Attempt attempt = new Attempt(c.attemptId(), c.atMillis(), c.untilMillis(), c.deliveries());
-        onFifo(c.queue(), queue -> queue.attempts().remember(attempt));
+        onFifo(c.queue(), queue -> queue.attempts().remember(attempt, rules()));
       }
       case MoveTaskChanged c -> {
         on(c.queue(), queue -> queue.keep(c.task()));
@@ -214,9 +213,6 @@ final class PartitionState implements PartitionView {
       case Change.LogicAdvanced c -> {
         FeatureLevel.require(c.level());
         logic = c.level();
-        cache.startPagingAt(logic);
-        inOrder().forEach(this::moved);
-        topics.recount();
       }
       case Change.NumbersSkipped c -> {
         firstNumber = c.next();
@@ -238,7 +234,7 @@ final class PartitionState implements PartitionView {
   }
 
   private void releaseDue() {
-    times.release(now(), hasIndexRows() ? IndexLimits.STEP_MESSAGES : Long.MAX_VALUE);
+    times.release(now(), rules().stepMessages());
   }
 
   private void install(QueueInstalled change) {
@@ -283,11 +279,7 @@ final class PartitionState implements PartitionView {
   }
 
   long heldBytes() {
-    return queueBytes
-        + cache.migratingBytes()
-        + topics.heldBytes()
-        + sizes.heldBytes()
-        + crossing.heldBytes();
+    return queueBytes + topics.heldBytes() + crossing.heldBytes();
   }
 
   private HeldQueue held(QueueId queue) {

@@ -1,10 +1,9 @@
 package io.tern.state.partition;
 
 import io.tern.state.EntryTime;
-import io.tern.state.FeatureLevel;
 import io.tern.state.QueueId;
+import io.tern.state.RuleSet;
 import io.tern.state.crossing.CrossingView;
-import io.tern.state.limits.IndexLimits;
 import io.tern.state.queue.QueueView;
 import io.tern.state.sizes.MessageSizes;
 import io.tern.state.topic.TopicsView;
@@ -23,19 +22,13 @@ public interface PartitionView {
   /** The level of logic that this entry is decided with. */
   int logic();
 
-  /** Whether queues may have any size, so that work on them is done in bounded steps. */
-  default boolean hasIndexRows() {
-    return FeatureLevel.INDEX_ROWS.in(logic());
-  }
-
-  /** Whether the sizes of new messages are known, and the references to new bodies counted. */
-  default boolean hasSizes() {
-    return FeatureLevel.MESSAGE_SIZES.in(logic());
+  default RuleSet rules() {
+    return new RuleSet(logic());
   }
 
   /** Whether more of the queue's messages have expired than one step may remove or skip. */
   default boolean isBehindWithExpiry(QueueView queue, long expiredUpTo) {
-    return hasIndexRows() && queue.expiryWork(expiredUpTo) > IndexLimits.STEP_MESSAGES;
+    return queue.expiryWork(expiredUpTo) > rules().stepMessages();
   }
 
   /** The number that the first message of a new queue gets. */

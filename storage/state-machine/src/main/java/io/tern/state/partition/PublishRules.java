@@ -10,7 +10,6 @@ import io.tern.state.TopicChange.PublishRemembered;
 import io.tern.state.TopicCommand;
 import io.tern.state.TopicCommand.Publish;
 import io.tern.state.limits.ErrorCode;
-import io.tern.state.limits.Limits;
 import io.tern.state.limits.TopicSettings;
 import io.tern.state.queue.Deduplication;
 import io.tern.state.topic.FanOutTarget;
@@ -67,7 +66,7 @@ final class PublishRules {
     if (repeated != null) {
       return Decision.reply(repeated);
     }
-    return !state.hasIndexRows() && topic.rememberedPublishes() >= Limits.REMEMBERED_SENDS
+    return topic.rememberedPublishes() >= state.rules().mostRememberedSends()
         ? Rejections.of(ErrorCode.THROTTLED)
         : null;
   }

@@ -13,7 +13,6 @@ import io.tern.state.Decision;
 import io.tern.state.Delivery;
 import io.tern.state.Effect;
 import io.tern.state.Effect.MessagesReady;
-import io.tern.state.FeatureLevel;
 import io.tern.state.MoveTarget;
 import io.tern.state.Rejections;
 import io.tern.state.Reply.MessagesReceived;
@@ -94,7 +93,7 @@ final class ReceiveRules {
   /** How many messages may still go in flight once the expired ones are gone. */
   private static int room(PartitionView state, QueueView queue, long expiredUpTo) {
     int most =
-        FeatureLevel.BOUNDED_MOVES.in(state.logic())
+        state.rules().hasOwnInFlightLimits()
             ? queue.settings().mostInFlight()
             : Limits.IN_FLIGHT_MESSAGES;
     int room = most - queue.inFlight();
@@ -177,7 +176,7 @@ final class ReceiveRules {
       heldGroups = new TreeSet<>();
     }
     heldGroups.add(message.group());
-    return FeatureLevel.BOUNDED_MOVES.in(state.logic());
+    return state.rules().boundsMoves();
   }
 
   /**
@@ -186,8 +185,7 @@ final class ReceiveRules {
    */
   private void hold(Touched message) {
     parking().hold(queue.queue());
-    if (FeatureLevel.BOUNDED_MOVES.in(state.logic())
-        && queue.inFlight() < Limits.IN_FLIGHT_MESSAGES / 2) {
+    if (state.rules().boundsMoves() && queue.inFlight() < Limits.IN_FLIGHT_MESSAGES / 2) {
       changes.add(
           new MessageHidden(
               queue.queue(),

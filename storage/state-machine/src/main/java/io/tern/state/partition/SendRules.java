@@ -36,7 +36,7 @@ final class SendRules {
         command.delayMillis() == Command.QUEUE_DEFAULT
             ? queue.settings().delayMillis()
             : command.delayMillis();
-    if (!state.hasIndexRows() && delayMillis > 0 && queue.delayed() >= Limits.DELAYED_MESSAGES) {
+    if (delayMillis > 0 && queue.delayed() >= state.rules().mostDelayed()) {
       return tooManyDelayed();
     }
     MessageStored stored = stored(state, queue, command, delayMillis);
@@ -57,13 +57,10 @@ final class SendRules {
       return Decision.reply(repeated);
     }
     long delayMillis = queue.settings().delayMillis();
-    if (!state.hasIndexRows() && delayMillis > 0 && queue.delayed() >= Limits.DELAYED_MESSAGES) {
+    if (delayMillis > 0 && queue.delayed() >= state.rules().mostDelayed()) {
       return tooManyDelayed();
     }
-    long messages = queue.visible() + queue.inFlight() + queue.delayed();
-    if (!state.hasIndexRows()
-        && (messages >= Limits.FIFO_MESSAGES
-            || queue.rememberedSends() >= Limits.REMEMBERED_SENDS)) {
+    if (isFullFifo(state, queue)) {
       return Rejections.of(ErrorCode.REQUEST_THROTTLED, "The queue holds too many messages.");
     }
     MessageStored stored = stored(state, queue, command, delayMillis);
@@ -71,6 +68,11 @@ final class SendRules {
         List.of(stored, new DeduplicationRemembered(command.queue(), stored.number(), key, now));
     return new Decision(
         new MessageAccepted(stored.number()), changes, effects(command, delayMillis));
+  }
+
+  static boolean isFullFifo(PartitionView state, QueueView queue) {
+    return queue.visible() + queue.inFlight() + queue.delayed() >= state.rules().mostFifoMessages()
+        || queue.rememberedSends() >= state.rules().mostRememberedSends();
   }
 
   /** The answer to a repetition of that send or publish; null if there is none or it is too old. */

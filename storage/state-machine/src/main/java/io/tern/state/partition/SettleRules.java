@@ -10,7 +10,6 @@ import io.tern.state.Command.DeleteMessage;
 import io.tern.state.Command.PurgeQueue;
 import io.tern.state.Decision;
 import io.tern.state.Effect.MessagesReady;
-import io.tern.state.FeatureLevel;
 import io.tern.state.MoveTarget;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
@@ -64,7 +63,7 @@ final class SettleRules {
   /** The newest receipt always; an earlier one unless somebody else holds the message. */
   private static boolean mayDelete(PartitionView state, Touched message, int receiveCount) {
     return message.receiveCount() == receiveCount
-        || (FeatureLevel.OLD_RECEIPTS.in(state.logic()) && !message.isInFlight());
+        || (state.rules().deletesWithEarlierReceipts() && !message.isInFlight());
   }
 
   /** Like a delete, but that the message goes on to the target. It arrives as a new one there. */

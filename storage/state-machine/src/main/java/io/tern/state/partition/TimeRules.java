@@ -5,7 +5,6 @@ import io.tern.state.Change.DeduplicationForgotten;
 import io.tern.state.Change.MessageRemoved;
 import io.tern.state.Change.MessagesExpired;
 import io.tern.state.Decision;
-import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueView;
 import java.util.ArrayList;
@@ -20,13 +19,10 @@ final class TimeRules {
     List<Change> changes = new ArrayList<>();
     long work = 0;
     List<QueueView> expired = state.queuesWithExpired(Limits.TICK_QUEUES);
-    int share =
-        state.hasIndexRows()
-            ? IndexLimits.STEP_MESSAGES / Math.clamp(expired.size(), 1, IndexLimits.STEP_QUEUES)
-            : Integer.MAX_VALUE;
+    int share = state.rules().stepShare(expired.size());
     for (QueueView queue : expired) {
       work += expire(state, queue, share, changes);
-      if (state.hasIndexRows() && work > IndexLimits.STEP_MESSAGES) {
+      if (work > state.rules().stepMessages()) {
         break;
       }
     }
@@ -37,7 +33,7 @@ final class TimeRules {
         changes.add(new DeduplicationForgotten(queue.queue(), upTo));
       }
       sends += queue.rememberedSends();
-      if (state.hasIndexRows() && sends >= IndexLimits.STEP_SENDS) {
+      if (sends >= state.rules().stepSends()) {
         break;
       }
     }

@@ -22,7 +22,8 @@ final class FairGroup extends MessageGroup {
   }
 
   GroupImage image() {
-    return new GroupImage(name(), Numbers.viewOf(messages()), used.millis(), used.slice());
+    return new GroupImage(
+        name(), messages().stream().boxed().toList(), used.millis(), used.slice());
   }
 
   @Override

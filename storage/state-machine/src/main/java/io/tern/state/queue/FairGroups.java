@@ -60,6 +60,7 @@ final class FairGroups {
       kept.numbers().forEach(group.messages()::add);
       groups.changed(group);
       suspect(group, usesTooMuch(group, all.slice() * Limits.FAIR_SLICE_MILLIS));
+      groups.trim();
     }
   }
 
@@ -80,7 +81,7 @@ final class FairGroups {
             .toList(),
         name ->
             name.isEmpty()
-                ? new GroupImage("", Numbers.of(), all.millis(), all.slice())
+                ? new GroupImage("", List.of(), all.millis(), all.slice())
                 : groups.require(name).image());
   }
 

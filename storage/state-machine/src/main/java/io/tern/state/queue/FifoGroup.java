@@ -33,7 +33,7 @@ final class FifoGroup extends MessageGroup {
   }
 
   GroupImage image() {
-    return new GroupImage(name(), Numbers.viewOf(messages()), 0, 0);
+    return new GroupImage(name(), messages().stream().boxed().toList(), 0, 0);
   }
 
   NumberSet inFlight() {

@@ -4,6 +4,7 @@ import io.tern.state.Change.MessageArrived;
 import io.tern.state.Change.MessageHidden;
 import io.tern.state.Listing;
 import io.tern.state.QueueId;
+import io.tern.state.RuleSet;
 import io.tern.state.index.IndexCache;
 import io.tern.state.index.PageFormat;
 import io.tern.state.index.PagedMap;
@@ -52,29 +53,43 @@ public final class FifoQueue extends MessageQueue {
 
   @Override
   void load(QueueImage image, long nowMillis) {
-    image.delayed().forEach(kept -> delayed.put(kept.number(), kept.sentAtMillis(), ""));
-    List<FifoGroup> inTurn = new ArrayList<>();
+    IndexCache cache = space.cache();
+    for (DelayedMessage kept : image.delayed()) {
+      delayed.put(kept.number(), kept.sentAtMillis(), "");
+      cache.trim();
+    }
     for (GroupImage kept : image.groups()) {
       FifoGroup group = groups.findOrAdd(kept.group());
-      inTurn.add(group);
-      kept.numbers()
-          .forEach(number -> {
-            group.messages().add(number);
-            PagedMap.Entry<String> delay = delayed.ceiling(number);
-            if (delay != null && delay.key() == number) {
-              delayed.put(number, delay.subkey(), group.name());
-            }
-          });
+      for (long number : kept.numbers()) {
+        group.messages().add(number);
+        PagedMap.Entry<String> delay = delayed.ceiling(number);
+        if (delay != null && delay.key() == number) {
+          delayed.put(number, delay.subkey(), group.name());
+        }
+      }
+      groups.changed(group);
+      cache.trim();
     }
     for (TouchedMessage kept : image.touched()) {
       Touched message = Touched.of(kept, touched, nowMillis);
       touched.replace(null, message);
       if (message.isHidden()) {
-        groups.require(message.group()).inFlight().add(message.number());
+        FifoGroup group = groups.require(message.group());
+        group.inFlight().add(message.number());
+        groupsInFlight += group.inFlightChange();
+        groups.changed(group);
       }
+      cache.trim();
     }
-    inTurn.forEach(this::refresh);
-    window.load(image.deduplication());
+    // The image lists the groups in the order of their turns.
+    for (GroupImage kept : image.groups()) {
+      FifoGroup group = groups.find(kept.group());
+      if (group != null) {
+        refresh(group);
+      }
+      cache.trim();
+    }
+    window.load(image.deduplication(), image.head().lastUnboundedSend());
     attempts.load(image.attempts());
   }
 
@@ -91,13 +106,15 @@ public final class FifoQueue extends MessageQueue {
   }
 
   @Override
-  void read(RowReader in) {
-    super.read(in);
+  void read(RowReader in, boolean hasTimes) {
+    super.read(in, hasTimes);
     groups.read(in);
     available.read(in);
     delayed.read(in);
     window.read(in);
-    attempts.read(in);
+    if (hasTimes) {
+      attempts.read(in);
+    }
     lastTurn = in.number();
     groupsInFlight = in.count();
   }
@@ -112,9 +129,8 @@ public final class FifoQueue extends MessageQueue {
   }
 
   @Override
-  public QueueImage imageBesideRows() {
-    return imageBesideRows(
-        window.image(/* isComplete= */ false), attempts.image(/* isComplete= */ false));
+  long lastUnboundedSend() {
+    return window.lastUnbounded();
   }
 
   @Override
@@ -129,17 +145,12 @@ public final class FifoQueue extends MessageQueue {
         purgedAtMillis(),
         List.of(),
         touched.image(),
-        sentTimes.image(/* isComplete= */ true),
+        sentTimes.image(),
         Listing.of(inTurn, FifoGroup::image),
         delayed.list(each -> new DelayedMessage(each.key(), each.subkey())),
-        window.image(/* isComplete= */ true),
-        attempts.image(/* isComplete= */ true),
+        window.image(),
+        attempts.image(),
         tasks());
-  }
-
-  @Override
-  public long heldBytes() {
-    return commonBytes() + attempts.heldBytes() + window.heldBytes();
   }
 
   @Override
@@ -269,8 +280,8 @@ public final class FifoQueue extends MessageQueue {
     attempts.clear();
   }
 
-  public void remember(RememberedSend send) {
-    window.add(send);
+  public void remember(RememberedSend send, RuleSet rules) {
+    window.add(send, rules);
   }
 
   public void forgetSends(long upTo) {

@@ -92,6 +92,11 @@ final class MessageGroups<G extends MessageGroup> {
     }
   }
 
+  /** See {@link io.tern.state.index.IndexCache#trim}. */
+  void trim() {
+    space.cache().trim();
+  }
+
   void clear() {
     byFirst.clear();
     messages = 0;

@@ -5,13 +5,12 @@ import io.tern.state.Change.MessageHidden;
 import io.tern.state.HeldBytes;
 import io.tern.state.QueueId;
 import io.tern.state.index.IndexCache;
+import io.tern.state.index.IndexHead;
 import io.tern.state.index.RowReader;
 import io.tern.state.index.RowSpace;
 import io.tern.state.index.RowWriter;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueSettings;
-import io.tern.state.queue.QueueImage.Attempt;
-import io.tern.state.queue.QueueImage.RememberedSend;
 import io.tern.state.queue.QueueImage.SentMark;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,21 +57,19 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
     for (SentMark mark : image.sentMarks()) {
       queue.sentTimes.append(mark);
     }
-    RowReader.fill(image.head(), queue::read);
+    RowReader.fill(image.head().roots(), in -> queue.read(in, image.head().hasTimes()));
     queue.load(image, nowMillis);
     return queue;
   }
 
-  /** Fills the parts that the kinds do not share. */
+  /** Converts the lists of the image into rows, in memory that does not grow with their length. */
   abstract void load(QueueImage image, long nowMillis);
 
-  /** The whole index as it is now; the lists change with it. */
+  /** The whole index as it is now. */
   public abstract QueueImage image();
 
   /** The same without what the rows hold. */
-  public abstract QueueImage imageBesideRows();
-
-  final QueueImage imageBesideRows(List<RememberedSend> sends, List<Attempt> attempts) {
+  public final QueueImage imageBesideRows() {
     return new QueueImage(
         queue,
         version,
@@ -81,13 +78,17 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
         purgedAtMillis,
         List.of(),
         List.of(),
-        sentTimes.image(/* isComplete= */ false),
         List.of(),
         List.of(),
-        sends,
-        attempts,
+        List.of(),
+        List.of(),
+        List.of(),
         tasks(),
-        RowWriter.encode(this::write));
+        new IndexHead(RowWriter.encode(this::write), true, lastUnboundedSend()));
+  }
+
+  long lastUnboundedSend() {
+    return 0;
   }
 
   /** Writes its counters, and where its maps begin. */
@@ -97,14 +98,18 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
     sentTimes.write(out);
   }
 
-  void read(RowReader in) {
+  void read(RowReader in, boolean hasTimes) {
     space.read(in);
     touched.read(in);
-    sentTimes.read(in);
+    if (hasTimes) {
+      sentTimes.read(in);
+    }
   }
 
   /** What the queue takes of the memory, about; {@link HeldBytes} says how it is known. */
-  public abstract long heldBytes();
+  public long heldBytes() {
+    return HeldBytes.QUEUE;
+  }
 
   /** A published summary of the queue as it is now. */
   public abstract QueueGauge gauge(long nowMillis, long retentionClockMillis);
@@ -223,11 +228,6 @@ public abstract sealed class MessageQueue implements QueueView permits StandardQ
   /** Messages that the index knows more of than that they are there, and that are not hidden. */
   final long returned() {
     return touched.size() - touched.hidden();
-  }
-
-  /** What both kinds hold alike. */
-  final long commonBytes() {
-    return HeldBytes.QUEUE + space.heldBytes() + sentTimes.heldBytes();
   }
 
   final long nextMarkExpiryMillis() {

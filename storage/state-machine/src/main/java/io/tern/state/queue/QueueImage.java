@@ -1,16 +1,18 @@
 package io.tern.state.queue;
 
 import io.tern.state.Arrival;
-import io.tern.state.Bytes;
 import io.tern.state.Delivery;
 import io.tern.state.QueueId;
+import io.tern.state.index.IndexHead;
 import io.tern.state.limits.QueueSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index of one queue.
+ * The index of one queue. A checkpoint has only the head, and empty lists. The lists are filled in
+ * checkpoints of earlier releases, and in complete images, which tests compare.
  *
  * @param nextNumber the number of the next message
  * @param purgedAtMillis queue time of the last purge, or {@link #NEVER}
@@ -25,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param deduplication ascending by number
  * @param attempts the oldest first
  * @param tasks the newest first
- * @param head counters and the roots of maps, if the messages are in rows instead of these lists;
- *     otherwise no bytes
+ * @param head leads to what is in rows instead of these lists
  */
 public record QueueImage(
     QueueId queue,
@@ -42,7 +43,7 @@ public record QueueImage(
     List<RememberedSend> deduplication,
     List<Attempt> attempts,
     List<MoveTask> tasks,
-    Bytes head) {
+    IndexHead head) {
   /** A complete image, which needs no rows. */
   public QueueImage(
       QueueId queue,
@@ -72,7 +73,7 @@ public record QueueImage(
         deduplication,
         attempts,
         tasks,
-        Bytes.EMPTY);
+        IndexHead.NONE);
   }
 
   /**
@@ -99,17 +100,9 @@ public record QueueImage(
 
   private static List<GroupImage> whole(List<GroupImage> pieces) {
     List<GroupImage> whole = new ArrayList<>();
-    Numbers.Growing numbers = new Numbers.Growing();
-    GroupImage before = null;
     for (GroupImage piece : pieces) {
-      if (before != null && !before.group().equals(piece.group())) {
-        whole.add(before.with(numbers.toNumbers()));
-      }
-      numbers.addAll(piece.numbers());
-      before = piece;
-    }
-    if (before != null) {
-      whole.add(before.with(numbers.toNumbers()));
+      boolean continues = !whole.isEmpty() && whole.getLast().group().equals(piece.group());
+      whole.add(continues ? whole.removeLast().followedBy(piece) : piece);
     }
     return whole;
   }
@@ -147,8 +140,9 @@ public record QueueImage(
    * @param usedMillis of a standard queue: consumer time the group used lately
    * @param usedSlice the slice of time in which that was counted
    */
-  public record GroupImage(String group, Numbers numbers, long usedMillis, long usedSlice) {
-    private GroupImage with(Numbers all) {
+  public record GroupImage(String group, List<Long> numbers, long usedMillis, long usedSlice) {
+    private GroupImage followedBy(GroupImage piece) {
+      List<Long> all = Stream.concat(numbers.stream(), piece.numbers.stream()).toList();
       return new GroupImage(group, all, usedMillis, usedSlice);
     }
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.state.Delivery;
 import io.tern.state.HeldBytes;
+import io.tern.state.RuleSet;
 import io.tern.state.index.IndexCache;
 import io.tern.state.index.PageFormat;
 import io.tern.state.index.PagedMap;
@@ -14,17 +15,11 @@ import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueImage.Attempt;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the receives of the last minutes gave out that named an attempt id; of one FIFO queue. Those
- * from before level 30 stay in the heap until they are forgotten.
- */
+/** The receives of the last minutes that named an attempt ID, of one FIFO queue. */
 public final class ReceiveAttempts {
   private static final PageFormat<Attempt> FORMAT =
       new PageFormat<>(
@@ -36,66 +31,57 @@ public final class ReceiveAttempts {
 
   private final RowSpace space;
   private final PagedMap<Attempt> byNumber;
-  private SequencedMap<String, Attempt> older = new LinkedHashMap<>();
   private long lastNumber;
 
   ReceiveAttempts(IndexCache cache, long queue) {
-    this.space = RowSpace.pinned(cache, queue, 'a');
+    this.space = new RowSpace(cache, queue, 'a');
     this.byNumber = new PagedMap<>(space, FORMAT, IndexLimits.PAGE_ATTEMPTS);
   }
 
   void load(List<Attempt> image) {
     for (Attempt attempt : image) {
-      older.putLast(attempt.attemptId(), attempt);
+      put(attempt);
+      space.cache().trim();
     }
   }
 
   /** One that is older than five minutes may be missed. */
   @Nullable Attempt find(String attemptId) {
     long number = numberOf(attemptId);
-    return number == 0 ? older.get(attemptId) : byNumber.get(number);
+    return number == 0 ? null : byNumber.get(number);
   }
 
-  /** Remembers a receive; what is too old, or too much for the heap, is forgotten. */
-  public void remember(Attempt attempt) {
-    older.remove(attempt.attemptId());
-    if (space.isPinned()) {
-      older.putLast(attempt.attemptId(), attempt);
-      while (older.size() > Limits.RECEIVE_ATTEMPTS) {
-        older.pollFirstEntry();
-      }
-    } else {
-      long repeated = numberOf(attempt.attemptId());
-      if (repeated != 0) {
-        byNumber.remove(repeated);
-      }
-      byNumber.put(++lastNumber, attempt);
-      UUID key = keyOf(attempt.attemptId());
-      space
-          .cache()
-          .recentKeys()
-          .put(keyOwner(), key.getMostSignificantBits(), key.getLeastSignificantBits(), lastNumber);
+  /** Remembers a receive, and forgets the oldest ones if they have expired or are too many. */
+  public void remember(Attempt attempt, RuleSet rules) {
+    put(attempt);
+    while (byNumber.size() > rules.mostReceiveAttempts()) {
+      byNumber.remove(byNumber.firstKey());
     }
     var _ = forgetExpired(attempt.atMillis(), IndexLimits.PAGE_ENTRIES);
   }
 
+  private void put(Attempt attempt) {
+    long repeated = numberOf(attempt.attemptId());
+    if (repeated != 0) {
+      byNumber.remove(repeated);
+    }
+    byNumber.put(++lastNumber, attempt);
+    UUID key = keyOf(attempt.attemptId());
+    space
+        .cache()
+        .recentKeys()
+        .put(keyOwner(), key.getMostSignificantBits(), key.getLeastSignificantBits(), lastNumber);
+  }
+
   /**
-   * Forgets expired attempts, from the front only. The limit on their number then evicts the same
+   * Forgets expired attempts, from the front only. A limit on their number then evicts the same
    * valid attempts on every replica, whether or not it has called this.
    *
-   * @param most of those in rows
-   * @return how many of these it forgot
+   * @return how many it forgot
    */
   public int forgetExpired(long nowMillis, int most) {
-    while (olderExpiryMillis() <= nowMillis) {
-      older.pollFirstEntry();
-    }
-    if (older.isEmpty()) {
-      // A hash table never shrinks by itself.
-      older = new LinkedHashMap<>();
-    }
     int forgotten = 0;
-    for (; forgotten < most && storedExpiryMillis() <= nowMillis; forgotten++) {
+    for (; forgotten < most && firstExpiryMillis() <= nowMillis; forgotten++) {
       byNumber.remove(byNumber.firstKey());
     }
     return forgotten;
@@ -103,17 +89,10 @@ public final class ReceiveAttempts {
 
   /** Somewhat after the first attempt expires, so that one tick forgets many. */
   public long nextForgettingMillis() {
-    long expiryMillis = Math.min(olderExpiryMillis(), storedExpiryMillis());
-    return expiryMillis == TimeHeap.NEVER ? expiryMillis : expiryMillis + Limits.FORGETTING_MILLIS;
+    return byNumber.isEmpty() ? TimeHeap.NEVER : firstExpiryMillis() + Limits.FORGETTING_MILLIS;
   }
 
-  private long olderExpiryMillis() {
-    return older.isEmpty()
-        ? TimeHeap.NEVER
-        : older.firstEntry().getValue().atMillis() + Limits.ATTEMPT_MILLIS;
-  }
-
-  private long storedExpiryMillis() {
+  private long firstExpiryMillis() {
     return byNumber.isEmpty()
         ? TimeHeap.NEVER
         : byNumber.first().value().atMillis() + Limits.ATTEMPT_MILLIS;
@@ -147,38 +126,26 @@ public final class ReceiveAttempts {
     return ~space.owner();
   }
 
-  long heldBytes() {
-    return (long) older.size() * HeldBytes.ATTEMPT;
-  }
-
   void clear() {
-    older = new LinkedHashMap<>();
     byNumber.clear();
     space.clear();
   }
 
-  /** The oldest first; without those in rows unless it is to be complete. */
-  List<Attempt> image(boolean isComplete) {
-    return Stream.concat(
-            older.values().stream(),
-            isComplete ? byNumber.upTo(Long.MAX_VALUE).map(PagedMap.Entry::value) : Stream.of())
-        .toList();
+  /** All attempts, the oldest first. */
+  List<Attempt> image() {
+    return byNumber.list(PagedMap.Entry::value);
   }
 
   void write(RowWriter out) {
-    if (!space.isPinned()) {
-      space.write(out);
-      byNumber.write(out);
-      out.number(lastNumber);
-    }
+    space.write(out);
+    byNumber.write(out);
+    out.number(lastNumber);
   }
 
   void read(RowReader in) {
-    if (!space.isPinned()) {
-      space.read(in);
-      byNumber.read(in);
-      lastNumber = in.number();
-    }
+    space.read(in);
+    byNumber.read(in);
+    lastNumber = in.number();
   }
 
   private static void encode(Attempt attempt, RowWriter out) {

@@ -1,6 +1,7 @@
 package io.tern.state.queue;
 
 import io.tern.state.MessageId;
+import io.tern.state.RuleSet;
 import io.tern.state.index.IndexCache;
 import io.tern.state.index.PageFormat;
 import io.tern.state.index.PagedMap;
@@ -10,22 +11,21 @@ import io.tern.state.index.RowWriter;
 import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueImage.RememberedSend;
+import java.util.Iterator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The sends of the last minutes of one FIFO queue or topic. Those from before the index had rows
- * stay in a {@link DeduplicationWindow} until they are forgotten.
- */
+/** The sends of the last minutes of one FIFO queue or topic. */
 public final class RememberedSends {
   private static final int SEND_BYTES = 88;
   private static final PageFormat<RememberedSend> FORMAT =
       new PageFormat<>(1, null, RememberedSends::encode, RememberedSends::decode, _ -> SEND_BYTES);
 
-  private final DeduplicationWindow older = new DeduplicationWindow();
   private final RowSpace space;
   private final PagedMap<RememberedSend> byNumber;
+
+  /** Sends up to this number are from before steps were bounded, and count towards no step. */
+  private long lastUnbounded;
 
   public RememberedSends(IndexCache cache, long owner) {
     this.space = new RowSpace(cache, owner, 's');
@@ -33,11 +33,7 @@ public final class RememberedSends {
   }
 
   public int size() {
-    return Math.toIntExact(older.size() + byNumber.size());
-  }
-
-  public long heldBytes() {
-    return older.bytes();
+    return Math.toIntExact(byNumber.size());
   }
 
   /** The newest send with that key, or null. One that is older than five minutes may be missed. */
@@ -59,15 +55,18 @@ public final class RememberedSends {
             && send.deduplication().keyHigh() == key.keyHigh()
             && send.deduplication().keyLow() == key.keyLow()
         ? send
-        : older.find(key);
+        : null;
   }
 
   /** Remembers a send of the present entry. */
-  public void add(RememberedSend send) {
-    if (!space.cache().isPaging()) {
-      older.add(send);
-      return;
+  public void add(RememberedSend send, RuleSet rules) {
+    if (!rules.hasBoundedSteps()) {
+      lastUnbounded = send.number();
     }
+    put(send);
+  }
+
+  private void put(RememberedSend send) {
     Deduplication key = send.deduplication();
     space.cache().recentKeys().put(space.owner(), key.keyHigh(), key.keyLow(), send.number());
     byNumber.put(send.number(), send);
@@ -75,50 +74,65 @@ public final class RememberedSends {
 
   /** Queue time when some should be forgotten, or {@link TimeHeap#NEVER}. */
   public long nextForgettingMillis() {
-    if (size() == 0) {
-      return TimeHeap.NEVER;
-    }
-    return (older.size() > 0 ? older.oldestMillis() : byNumber.first().value().atMillis())
-        + Limits.DEDUPLICATION_MILLIS
-        + Limits.FORGETTING_MILLIS;
+    return byNumber.isEmpty()
+        ? TimeHeap.NEVER
+        : byNumber.first().value().atMillis()
+            + Limits.DEDUPLICATION_MILLIS
+            + Limits.FORGETTING_MILLIS;
   }
 
   /** The number up to which one step can forget sends; 0 if none is old enough. */
   public long forgettableUpTo(long nowMillis) {
     long beforeMillis = nowMillis - Limits.DEDUPLICATION_MILLIS;
-    long upTo =
-        byNumber
-            .upTo(Long.MAX_VALUE)
-            .limit(IndexLimits.STEP_SENDS)
-            .takeWhile(entry -> entry.value().atMillis() < beforeMillis)
-            .mapToLong(PagedMap.Entry::key)
-            .reduce(older.sentBefore(beforeMillis), Math::max);
-    space.cache().trim();
+    long upTo = 0;
+    int counted = 0;
+    Iterator<PagedMap.Entry<RememberedSend>> sends = byNumber.from(0);
+    while (counted < IndexLimits.STEP_SENDS && sends.hasNext()) {
+      RememberedSend send = sends.next().value();
+      if (send.atMillis() >= beforeMillis) {
+        break;
+      }
+      upTo = send.number();
+      counted += upTo > lastUnbounded ? 1 : 0;
+      space.cache().trim();
+    }
     return upTo;
   }
 
   public void forgetUpTo(long number) {
-    older.forgetUpTo(number);
     byNumber.removeUpTo(number);
+    lastUnbounded = lastUnbounded > number ? lastUnbounded : 0;
   }
 
   public void clear() {
-    older.clear();
     byNumber.clear();
     space.clear();
+    lastUnbounded = 0;
   }
 
-  /** The oldest first; without those in rows unless it is to be complete. */
-  public List<RememberedSend> image(boolean isComplete) {
-    return isComplete && !byNumber.isEmpty()
-        ? Stream.concat(
-                older.image().stream(), byNumber.upTo(Long.MAX_VALUE).map(PagedMap.Entry::value))
-            .toList()
-        : older.image();
+  public long lastUnbounded() {
+    return lastUnbounded;
   }
 
-  public void load(List<RememberedSend> image) {
-    image.forEach(older::add);
+  /** All sends, the oldest first. */
+  public List<RememberedSend> image() {
+    return byNumber.list(PagedMap.Entry::value);
+  }
+
+  /** Adds the sends that an image lists. They are older than those that the rows have already. */
+  public void load(List<RememberedSend> listed, long lastUnbounded) {
+    this.lastUnbounded = lastUnbounded;
+    long firstInRows = byNumber.firstKey();
+    for (RememberedSend send : listed) {
+      RememberedSend sameKey = firstInRows == Long.MAX_VALUE ? null : find(send.deduplication());
+      if (sameKey != null && sameKey.number() >= firstInRows) {
+        byNumber.put(send.number(), send);
+      } else {
+        put(send);
+      }
+      this.lastUnbounded = send.number();
+      space.cache().trim();
+    }
   }
 
   public void write(RowWriter out) {

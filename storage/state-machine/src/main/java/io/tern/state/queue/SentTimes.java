@@ -33,7 +33,7 @@ public final class SentTimes {
   private long newestMillis;
 
   public SentTimes(IndexCache cache, long owner) {
-    this.space = RowSpace.pinned(cache, owner, 't');
+    this.space = new RowSpace(cache, owner, 't');
     this.earlier = new PagedMap<>(space, PageFormat.PAIRS);
   }
 
@@ -101,14 +101,9 @@ public final class SentTimes {
     newestMillis = mark.retentionMillis();
   }
 
-  /** What the marks take of memory. */
-  public long heldBytes() {
-    return space.heldBytes();
-  }
-
-  /** Ascending; without those in rows unless it is to be complete. */
-  public List<SentMark> image(boolean isComplete) {
-    if (newestNumber == NONE || !(isComplete || space.isPinned())) {
+  /** All marks, ascending. */
+  public List<SentMark> image() {
+    if (newestNumber == NONE) {
       return List.of();
     }
     List<SentMark> marks =
@@ -117,23 +112,18 @@ public final class SentTimes {
     return marks;
   }
 
-  /** Writes nothing while the marks are in the image. */
   public void write(RowWriter out) {
-    if (!space.isPinned()) {
-      space.write(out);
-      earlier.write(out);
-      out.number(newestNumber);
-      out.number(newestMillis);
-    }
+    space.write(out);
+    earlier.write(out);
+    out.number(newestNumber);
+    out.number(newestMillis);
   }
 
   public void read(RowReader in) {
-    if (!space.isPinned()) {
-      space.read(in);
-      earlier.read(in);
-      newestNumber = in.number();
-      newestMillis = in.number();
-    }
+    space.read(in);
+    earlier.read(in);
+    newestNumber = in.number();
+    newestMillis = in.number();
   }
 
   /** Makes room for a newer mark. */

@@ -39,10 +39,12 @@ public final class StandardQueue extends MessageQueue {
   void load(QueueImage image, long nowMillis) {
     for (MessageRange range : image.ready()) {
       ready.append(range);
+      space.cache().trim();
     }
     groups.load(image.groups());
     for (TouchedMessage kept : image.touched()) {
       replace(null, Touched.of(kept, touched, nowMillis), nowMillis);
+      space.cache().trim();
     }
   }
 
@@ -55,8 +57,8 @@ public final class StandardQueue extends MessageQueue {
   }
 
   @Override
-  void read(RowReader in) {
-    super.read(in);
+  void read(RowReader in, boolean hasTimes) {
+    super.read(in, hasTimes);
     ready.read(in);
     groups.read(in);
     arrivals.read(in);
@@ -71,11 +73,6 @@ public final class StandardQueue extends MessageQueue {
   }
 
   @Override
-  public QueueImage imageBesideRows() {
-    return imageBesideRows(List.of(), List.of());
-  }
-
-  @Override
   public QueueImage image() {
     return new QueueImage(
         queue(),
@@ -85,7 +82,7 @@ public final class StandardQueue extends MessageQueue {
         purgedAtMillis(),
         ready.image(),
         touched.image(),
-        sentTimes.image(/* isComplete= */ true),
+        sentTimes.image(),
         groups.image(touched.upTo(Long.MAX_VALUE).filter(Touched::isInFlight).map(Touched::group)),
         List.of(),
         List.of(),
@@ -95,7 +92,7 @@ public final class StandardQueue extends MessageQueue {
 
   @Override
   public long heldBytes() {
-    return commonBytes() + (long) groups.suspects() * HeldBytes.SUSPECT;
+    return super.heldBytes() + (long) groups.suspects() * HeldBytes.SUSPECT;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.tern.state.service;
 
 import io.tern.state.EntryTime;
 import io.tern.state.PartitionId;
+import io.tern.state.RuleSet;
 import java.util.function.Predicate;
 
 /**
@@ -18,4 +19,9 @@ public record ServiceContext(
     long retentionMillis,
     int logic,
     long firstNumber,
-    Predicate<PartitionId> hasRoom) {}
+    Predicate<PartitionId> hasRoom) {
+
+  public RuleSet rules() {
+    return new RuleSet(logic);
+  }
+}

@@ -119,10 +119,6 @@ public final class MessageSizes {
     return !removals.isEmpty();
   }
 
-  public long heldBytes() {
-    return space.heldBytes();
-  }
-
   /** Follows a change that the queues and topics have already taken. */
   public void evolve(Change.PartitionChange change) {
     switch (change) {

@@ -1,8 +1,8 @@
 package io.tern.state.topic;
 
-import io.tern.state.Bytes;
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;
+import io.tern.state.index.IndexHead;
 import io.tern.state.limits.TopicSettings;
 import io.tern.state.queue.QueueImage.RememberedSend;
 import io.tern.state.queue.QueueImage.SentMark;
@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param holders queues that may hold notifications of kept bodies, by number
  * @param publishes what a FIFO topic remembers, ascending by number
  * @param replays by subscription
- * @param head where the rows with further publishes and ages begin; no bytes if the image is
- *     complete
+ * @param head leads to the publishes and ages that are in rows instead of these lists
  */
 public record TopicImage(
     TopicId topic,
@@ -38,7 +37,7 @@ public record TopicImage(
     List<Holder> holders,
     List<RememberedSend> publishes,
     List<Replay> replays,
-    Bytes head) {
+    IndexHead head) {
   /** A complete image, which needs no rows. */
   public TopicImage(
       TopicId topic,
@@ -64,7 +63,7 @@ public record TopicImage(
         holders,
         publishes,
         replays,
-        Bytes.EMPTY);
+        IndexHead.NONE);
   }
 
   /** The same as plain data. */

@@ -1,13 +1,14 @@
 package io.tern.state.topic;
 
-import io.tern.state.Bytes;
 import io.tern.state.EntryTime;
 import io.tern.state.HeldBytes;
 import io.tern.state.QueueId;
+import io.tern.state.RuleSet;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicChange.BodyStored;
 import io.tern.state.TopicId;
 import io.tern.state.index.IndexCache;
+import io.tern.state.index.IndexHead;
 import io.tern.state.index.RowReader;
 import io.tern.state.index.RowWriter;
 import io.tern.state.limits.TopicSettings;
@@ -57,8 +58,8 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
     for (Holder holder : image.holders()) {
       index.holders.put(holder.queue(), BodyMarks.of(holder));
     }
-    index.publishes.load(image.publishes());
-    RowReader.fill(image.head(), index::read);
+    RowReader.fill(image.head().roots(), in -> index.read(in, image.head().hasTimes()));
+    index.publishes.load(image.publishes(), image.head().lastUnboundedSend());
     for (Replay replay : image.replays()) {
       index.replays.put(replay.subscription(), replay);
     }
@@ -78,11 +79,13 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
         firstBody,
         archive.from(),
         archive.sinceMillis(),
-        archive.ages().image(isComplete),
+        isComplete ? archive.ages().image() : List.of(),
         held,
-        publishes.image(isComplete),
+        isComplete ? publishes.image() : List.of(),
         replays(),
-        isComplete ? Bytes.EMPTY : RowWriter.encode(this::write));
+        isComplete
+            ? IndexHead.NONE
+            : new IndexHead(RowWriter.encode(this::write), true, publishes.lastUnbounded()));
   }
 
   private void write(RowWriter out) {
@@ -90,9 +93,11 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
     archive.ages().write(out);
   }
 
-  private void read(RowReader in) {
+  private void read(RowReader in, boolean hasTimes) {
     publishes.read(in);
-    archive.ages().read(in);
+    if (hasTimes) {
+      archive.ages().read(in);
+    }
   }
 
   void install(long newVersion, TopicSettings newSettings, EntryTime clock) {
@@ -139,8 +144,8 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
         });
   }
 
-  void remember(RememberedSend publish) {
-    publishes.add(publish);
+  void remember(RememberedSend publish, RuleSet rules) {
+    publishes.add(publish, rules);
     skipTo(publish.number() + 1);
   }
 
@@ -175,9 +180,7 @@ final class TopicIndex extends TimeHeap.Member implements TopicView {
     heldBytes =
         HeldBytes.TOPIC
             + (long) holders.size() * HeldBytes.HOLDER
-            + (long) replays.size() * HeldBytes.REPLAY
-            + archive.ages().heldBytes()
-            + publishes.heldBytes();
+            + (long) replays.size() * HeldBytes.REPLAY;
     return heldBytes - before;
   }
 

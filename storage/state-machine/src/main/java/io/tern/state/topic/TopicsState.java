@@ -3,6 +3,7 @@ package io.tern.state.topic;
 import io.tern.state.EntryTime;
 import io.tern.state.Listing;
 import io.tern.state.QueueId;
+import io.tern.state.RuleSet;
 import io.tern.state.TopicChange;
 import io.tern.state.TopicChange.BodiesChecked;
 import io.tern.state.TopicChange.BodiesForgotten;
@@ -64,7 +65,7 @@ public final class TopicsState implements TopicsView {
   }
 
   /** Makes the fact true; of a notification only that its queue now needs the body. */
-  public void evolve(TopicChange change, EntryTime clock) {
+  public void evolve(TopicChange change, EntryTime clock, RuleSet rules) {
     switch (change) {
       case TopicInstalled c -> {
         known(c.topic());
@@ -89,7 +90,8 @@ public final class TopicsState implements TopicsView {
           on(
               c.topic(),
               index ->
-                  index.remember(new RememberedSend(c.number(), c.deduplication(), c.atMillis())));
+                  index.remember(
+                      new RememberedSend(c.number(), c.deduplication(), c.atMillis()), rules));
       case PublishesForgotten c -> on(c.topic(), index -> index.forgetPublishes(c.upTo()));
       case ReplayChanged c -> on(c.topic(), index -> index.keep(c.replay()));
       case ReplayRemoved c -> on(c.topic(), index -> index.removeReplay(c.subscription()));
@@ -118,11 +120,6 @@ public final class TopicsState implements TopicsView {
   /** What is known of topics takes so much of memory. */
   public long heldBytes() {
     return heldBytes;
-  }
-
-  /** After rows have left the heap. */
-  public void recount() {
-    topics.values().forEach(index -> heldBytes += index.heldBytesChange());
   }
 
   private void known(TopicId topic) {

@@ -24,7 +24,7 @@ class IndexRowsTest {
   /** The hashes were computed by commit 482bce3e, whose index was all in memory. */
   @ParameterizedTest
   @CsvSource({"1, -1569138492983231701", "2, 1044285764527178442", "3, 6952222558078576416"})
-  void belowItsLevelItDecidesAsTheReleaseDidAndWritesNothing(long seed, long hash) {
+  void belowItsLevelItDecidesAsTheReleaseDid(long seed, long hash) {
     StoredMachine replica = new StoredMachine(PartitionImage.EMPTY, 0);
     var _ = replica.run(raise(FeatureLevel.METRICS));
     RandomTraffic traffic = new RandomTraffic(seed);
@@ -35,7 +35,6 @@ class IndexRowsTest {
       }
     }
     assertThat(replica.machine().hash()).isEqualTo(hash);
-    assertThat(replica.rows()).isEmpty();
   }
 
   @Property(tries = 3)
@@ -58,10 +57,6 @@ class IndexRowsTest {
       replicas.forEach(replica -> assertThat(replica.run(entry)).isEqualTo(expected));
       if (i > 300 && i % 50 == 1) {
         replicas.get(1).restart();
-      }
-      if (i == 620) {
-        // Below level 30 a start makes the pages of send times anew, and may number them otherwise.
-        replicas.forEach(StoredMachine::restart);
       }
     }
     for (StoredMachine replica : replicas) {

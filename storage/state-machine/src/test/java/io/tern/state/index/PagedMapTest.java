@@ -15,7 +15,6 @@ class PagedMapTest {
     Random random = new Random(in.seed());
     MapRows rows = new MapRows();
     IndexCache cache = rows.cache(0);
-    cache.startPaging();
     RowSpace space = new RowSpace(cache, 1, 'm');
     PagedMap<String> map = new PagedMap<>(space, PageFormat.NAMES);
     NumberSet set = new NumberSet(space);

@@ -12,19 +12,17 @@ import io.tern.state.limits.QueueSettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An idle FIFO queue frees the memory of its receive attempts. */
+/** An idle FIFO queue forgets its receive attempts. */
 class AttemptExpiryTest {
   private static final QueueId QUEUE = new QueueId(1);
   private static final long DAY_MILLIS = 86_400_000;
 
   private final PartitionMachine machine = PartitionMachine.empty();
-  private final long emptyBytes;
 
   AttemptExpiryTest() {
     QueueName name = new QueueName("000000000000", "orders.fifo");
     QueueSettings settings = new QueueSettings(name, 30_000, 0, DAY_MILLIS, true, null);
     machine.evolve(new Change.QueueInstalled(QUEUE, 1, settings));
-    emptyBytes = machine.heldBytes();
     for (int i = 0; i < 100; i++) {
       remember("attempt-" + i, 0);
     }
@@ -32,12 +30,12 @@ class AttemptExpiryTest {
 
   @Test
   void theMachineAsksForATickThatFreesThem() {
-    assertThat(machine.heldBytes()).isGreaterThan(emptyBytes);
+    assertThat(machine.image().queues().getFirst().attempts()).hasSize(100);
     assertThat(machine.nextWakeUpMillis()).isBetween(Limits.ATTEMPT_MILLIS, DAY_MILLIS);
 
     tick(machine, machine.nextWakeUpMillis());
 
-    assertThat(machine.heldBytes()).isEqualTo(emptyBytes);
+    assertThat(machine.image().queues().getFirst().attempts()).isEmpty();
     assertThat(machine.nextWakeUpMillis()).isEqualTo(Long.MAX_VALUE);
   }
 
@@ -48,7 +46,7 @@ class AttemptExpiryTest {
 
     tick(restarted, DAY_MILLIS);
 
-    assertThat(restarted.heldBytes()).isEqualTo(emptyBytes);
+    assertThat(restarted.image().queues().getFirst().attempts()).isEmpty();
   }
 
   @Test

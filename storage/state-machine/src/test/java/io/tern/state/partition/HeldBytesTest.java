@@ -10,6 +10,7 @@ import io.tern.state.Command;
 import io.tern.state.EntryTime;
 import io.tern.state.MessageId;
 import io.tern.state.PartitionId;
+import io.tern.state.PartitionImage;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.crossing.Crossing;
@@ -17,18 +18,19 @@ import io.tern.state.crossing.Crossing.MovedMessage;
 import io.tern.state.crossing.Crossing.ParkedMessage;
 import io.tern.state.crossing.MoveReason;
 import io.tern.state.crossing.OutboxEntry;
+import io.tern.state.index.IndexCache;
+import io.tern.state.index.IndexRows;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.Deduplication;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.BeforeEach;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a machine says it takes of memory, against the heap: never much less, for then a node would
- * fill it, and not many times more, for then it would refuse what it has room for.
+ * What a machine and its cache say they take of memory, against the heap: never much less, for then
+ * a node would fill it, and not many times more, for then it would refuse what it has room for.
  */
 class HeldBytesTest {
   private static final QueueId QUEUE = new QueueId(1);
@@ -37,14 +39,11 @@ class HeldBytesTest {
   private static final int COUNT = 100_000;
 
   private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
-  private PartitionMachine machine = PartitionMachine.empty();
+  private final IndexCache cache = new IndexCache(new NoRows(), () -> Long.MAX_VALUE);
+  private final PartitionMachine machine =
+      PartitionMachine.of(PartitionImage.EMPTY, List.of(), cache);
   private long clock = 1_000;
   private long crossings;
-
-  @BeforeEach
-  void start() {
-    machine = PartitionMachine.empty();
-  }
 
   @Test
   void queues() {
@@ -61,16 +60,6 @@ class HeldBytesTest {
   void groupsOfOneMessage() {
     install(QUEUE, true);
     measure(COUNT, i -> send("group-" + i, true));
-  }
-
-  @Test
-  void aGroupCountsNoMoreThanBeforeAnUpgrade() {
-    install(QUEUE, true);
-    for (int i = 0; i < COUNT; i++) {
-      send(new UUID(0, i).toString(), true);
-    }
-
-    assertThat(machine.heldBytes() / COUNT).isLessThanOrEqualTo(464);
   }
 
   @Test
@@ -145,31 +134,57 @@ class HeldBytesTest {
   @Test
   void whatIsGoneIsNotCounted() {
     install(QUEUE, true);
-    long before = machine.heldBytes();
+    long before = held();
     for (int i = 0; i < 10_000; i++) {
       send("group-" + i % 100, true);
     }
-    assertThat(machine.heldBytes()).isGreaterThan(before + 10_000L * 56);
+    assertThat(held()).isGreaterThan(before + 10_000L * 56);
     run(new Command.PurgeQueue(QUEUE, 0));
-    assertThat(machine.heldBytes()).isBetween(before, before + 1_000);
+    assertThat(held()).isBetween(before, before + 1_000);
     deliver(new Crossing.RemoveQueue(QUEUE));
-    assertThat(machine.heldBytes()).isEqualTo(PartitionMachine.empty().heldBytes());
+    assertThat(held()).isEqualTo(PartitionMachine.empty().heldBytes());
   }
 
   /** Counts what the steps leave behind, on the heap and by the machine itself. */
   private void measure(int steps, IntConsumer step) {
     long usedBefore = usedBytes();
-    long heldBefore = machine.heldBytes();
+    long heldBefore = held();
     for (int i = 0; i < steps; i++) {
       step.accept(i);
     }
     machine.takeChangedGauges();
-    long held = machine.heldBytes() - heldBefore;
+    long held = held() - heldBefore;
     long used = usedBytes() - usedBefore;
     assertThat((double) held).isBetween(0.9 * used, 2.5 * used);
     assertThat(PartitionMachine.of(machine.image()).heldBytes())
         .as("after a start")
         .isCloseTo(machine.heldBytes(), withPercentage(25));
+  }
+
+  private long held() {
+    return machine.heldBytes() + cache.bytes();
+  }
+
+  /** Takes no heap. The cache has room for everything, and so never reads a page back. */
+  private record NoRows() implements IndexRows {
+    @Override
+    public byte @Nullable [] get(byte[] key) {
+      return null;
+    }
+
+    @Override
+    public List<byte[]> scan(byte[] from, byte[] end, int limit, boolean isDescending) {
+      return List.of();
+    }
+
+    @Override
+    public void put(byte[] key, byte[] value) {}
+
+    @Override
+    public void delete(byte[] key) {}
+
+    @Override
+    public void deleteRange(byte[] from, byte[] end) {}
   }
 
   private void install(QueueId queue, boolean fifo) {

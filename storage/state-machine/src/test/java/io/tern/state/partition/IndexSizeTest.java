@@ -11,9 +11,9 @@ import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.Reply;
+import io.tern.state.RuleSet;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.OutboxEntry;
-import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.QueueGauge;
 import io.tern.state.queue.QueueImage;
@@ -49,7 +49,7 @@ class IndexSizeTest {
   void delayedMessagesAreCappedUntilTheIndexHasRows() {
     PartitionMachine machine = machineWith(1);
     Command send = new Command.SendMessage(ORDERS, 1_000, "", null, Bytes.EMPTY);
-    for (int i = 0; i < Limits.DELAYED_MESSAGES; i++) {
+    for (int i = 0; i < new RuleSet(0).mostDelayed(); i++) {
       run(machine, send);
     }
     assertThat(machine.decide(send, EntryTime.ZERO).reply()).isInstanceOf(Reply.Rejected.class);

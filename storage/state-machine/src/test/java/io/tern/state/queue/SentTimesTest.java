@@ -23,7 +23,7 @@ class SentTimesTest {
     for (long number = 1; number <= 1_000_000; number++) {
       times.sent(number, 42, RETENTION_MILLIS);
     }
-    assertThat(times.image(/* isComplete= */ true)).containsExactly(new SentMark(1_000_000, 42));
+    assertThat(times.image()).containsExactly(new SentMark(1_000_000, 42));
   }
 
   @Test
@@ -73,8 +73,7 @@ class SentTimesTest {
       }
     }
     assertThat(times.sentBefore(now + 1)).isEqualTo(12_000);
-    assertThat(copy(times).image(/* isComplete= */ true))
-        .isEqualTo(times.image(/* isComplete= */ true));
+    assertThat(copy(times).image()).isEqualTo(times.image());
   }
 
   /** Replicas of different versions must expire alike. Commit 01846112 computed this sum. */
@@ -105,7 +104,7 @@ class SentTimesTest {
 
   private static SentTimes copy(SentTimes times) {
     SentTimes copy = empty();
-    times.image(/* isComplete= */ true).forEach(copy::append);
+    times.image().forEach(copy::append);
     return copy;
   }
 }

@@ -16,6 +16,7 @@ import io.tern.node.raft.workarounds.Installation;
 import io.tern.node.raft.workarounds.TermIndexCache;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Entry;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -291,11 +292,16 @@ public final class Replica extends BaseStateMachine {
     return orEndNode(() -> {
       TermIndex last = getLastAppliedTermIndex();
       AppliedIndex index = new AppliedIndex(last.getTerm(), last.getIndex());
-      if (index.index() > shelf.newest().index()) {
+      if (index.index() > shelf.newest().index() && mayBeStored()) {
         live.beginCheckpoint(shelf.place(index), index);
       }
       return RaftLog.INVALID_LOG_INDEX;
     });
+  }
+
+  /** An earlier release would misread a checkpoint of its own level that has the present format. */
+  private boolean mayBeStored() {
+    return partition.isCatalogue() || live.machine().logic() >= FeatureLevel.OLDEST_SERVED;
   }
 
   /** From the timer: is it time, or did the log grow by that much? */

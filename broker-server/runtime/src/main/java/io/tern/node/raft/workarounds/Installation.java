@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Ratis refuses all entries until it has opened the checkpoint, and opens it only when a leader
  * asks once more. A leader whose log overlaps the replica's stops asking, so {@link
- * InstallationReply} reminds it. A leader of version 0.2.0 ignores that; the replica then stalls,
- * and is reopened.
+ * InstallationReply} reminds it.
  */
 public final class Installation {
   /** The last index of a checkpoint that waits for the leader's next request. */

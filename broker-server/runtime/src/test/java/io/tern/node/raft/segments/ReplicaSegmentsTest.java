@@ -41,7 +41,7 @@ class ReplicaSegmentsTest {
     MachineFactory machines = MachineFactory.withServices(List.of(OneFrameSegments.STORAGE));
     cluster = new TestCluster(folder, 1, UnaryOperator.identity(), machines).startAll();
     node = cluster.leader();
-    submit(new Command.AdvanceLogic(FeatureLevel.SERVICES.level()));
+    submit(new Command.AdvanceLogic(FeatureLevel.newest()));
   }
 
   @AfterEach

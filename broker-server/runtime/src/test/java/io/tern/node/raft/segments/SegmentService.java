@@ -51,7 +51,7 @@ final class SegmentService
                 folder, nodes, 1L << 30, MachineFactory.withServices(List.of(STORAGE)))
             .startAll();
     cluster.write(TestNode::installQueue);
-    cluster.write(leader -> leader.submit(new Command.AdvanceLogic(FeatureLevel.SERVICES.level())));
+    cluster.write(leader -> leader.submit(new Command.AdvanceLogic(FeatureLevel.newest())));
     return cluster;
   }
 

@@ -27,7 +27,6 @@ import io.tern.proto.timers.Destination;
 import io.tern.proto.timers.Route;
 import io.tern.proto.timers.Timer;
 import io.tern.state.Arn;
-import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.support.rpc.SameFields;
@@ -50,7 +49,6 @@ public record Alarm(AlarmName name, StoredAlarm stored) implements TimerOwner {
         node,
         new Definitions.Storage(
             ServiceDefinitions.prefix(MetricMachine.STORAGE.number()) + AlarmName.KEY_PREFIX,
-            FeatureLevel.METRICS,
             "this alarm",
             new Definitions.Quota(
                 MetricLimits.ALARMS,

@@ -260,7 +260,7 @@ record AlarmApi(
     return CompletableFuture.allOf(
             AlarmName.of(caller, request).stream()
                 .map(name ->
-                    alarms.replace(
+                    alarms.decide(
                         caller,
                         () ->
                             alarms

@@ -125,10 +125,6 @@ record MetricReads(MetricReader.Factory readers) {
       throw MetricData.required("MetricDataQueries");
     }
     Queries.check(request.getMetricDataQueriesList(), "MetricDataQueries", scope.getAccount());
-    // An older node forwards any token.
-    if (!NextTokens.isValid(request)) {
-      throw Replies.invalid(NextTokens.INVALID);
-    }
     String token = Members.position(request.getNextToken());
     ReadRange range =
         range(readers.open(term), scope, request.getStartTime(), request.getEndTime());

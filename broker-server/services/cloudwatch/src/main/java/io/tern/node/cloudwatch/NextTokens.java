@@ -13,7 +13,7 @@ import io.tern.protocols.TernException;
  * not send back.
  */
 final class NextTokens {
-  static final String INVALID = "The NextToken is not valid.";
+  private static final String INVALID = "The NextToken is not valid.";
 
   private NextTokens() {}
 
@@ -23,7 +23,7 @@ final class NextTokens {
     }
   }
 
-  static boolean isValid(Message request) {
+  private static boolean isValid(Message request) {
     return switch (request) {
       case GetMetricDataRequest get -> hasPosition(get.getNextToken(), "|-?\\d{1,12}");
       case DescribeAlarmHistoryRequest history ->

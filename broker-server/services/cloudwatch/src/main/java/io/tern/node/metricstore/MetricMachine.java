@@ -151,7 +151,7 @@ public final class MetricMachine
         new Draft(
             command.getAccount(),
             nowMillis,
-            command.getWatched() && FeatureLevel.WATCHED_SERIES.in(context.logic()));
+            command.getWatched() && context.rules().prefersWatchedSeries());
     command.getPointsList().forEach(draft::add);
     if (command.getPointsCount() > 0) {
       changes.add(draft.finish());

@@ -8,7 +8,6 @@ import io.tern.node.service.Definition;
 import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
 import io.tern.state.Arn;
-import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.state.limits.ErrorCode;
@@ -43,7 +42,6 @@ public final class CollectionSwitch {
             node,
             new Definitions.Storage(
                 KEY.name(),
-                FeatureLevel.METRICS,
                 "the collection of metrics",
                 new Definitions.Quota(Integer.MAX_VALUE, true, ErrorCode.OVER_LIMIT, "")),
             _ -> new Marker());
@@ -53,7 +51,6 @@ public final class CollectionSwitch {
     return markers.stored(KEY).isPresent();
   }
 
-  /** Fails while the cluster is below the level of metrics. */
   public CompletableFuture<?> turnOn(Caller caller) {
     return isOn()
         ? CompletableFuture.completedFuture(true)

@@ -7,15 +7,12 @@ import io.tern.node.metricstore.MetricMachine;
 import io.tern.node.outbound.ConnectorHealth;
 import io.tern.node.partition.Reserve;
 import io.tern.node.service.AlertRule;
-import io.tern.node.service.LevelSender;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.metrics.IndexRow;
 import io.tern.proto.metrics.MetricCommand;
 import io.tern.proto.metrics.PointWrite;
 import io.tern.protocols.TernException;
 import io.tern.state.Command;
-import io.tern.state.FeatureLevel;
-import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
 import java.util.ArrayList;
@@ -112,11 +109,7 @@ public final class MetricWriter {
                   : "the account "
                       + command.getAccount()
                       + ", or the cluster, has reached a limit on custom series or their bytes";
-          if (reply.equals(Rejections.belowLevel(FeatureLevel.METRICS))) {
-            ignore(lost, reason);
-          } else {
-            drop(lost, reason);
-          }
+          drop(lost, reason);
           // If this fails, the collector tries again.
           return store(markers.add(command)).exceptionally(_ -> null);
         });
@@ -164,16 +157,9 @@ public final class MetricWriter {
         .thenApply(reply -> MetricMachine.STORAGE.reply(reply, Replies::unexpected));
   }
 
-  /** A new cluster reaches the level in a moment, but an upgrade may stay below it for days. */
   private CompletableFuture<Reply> send(Command command, @Nullable Reserve share) {
-    int level = node.mirror().cluster().logic();
-    return level > 0 && !FeatureLevel.METRICS.in(level)
-        ? CompletableFuture.completedFuture(Rejections.belowLevel(FeatureLevel.METRICS))
-        : new LevelSender(
-                FeatureLevel.METRICS,
-                node.mirror(),
-                share == null ? node.router() : share.through(node.router()))
-            .send(MetricMachine.HOME, command);
+    return (share == null ? node.router() : share.through(node.router()))
+        .send(MetricMachine.HOME, command);
   }
 
   /** Counts data for which there was no room, and so raises the alert. */
@@ -182,7 +168,7 @@ public final class MetricWriter {
     ignore(points, reason);
   }
 
-  /** Counts data that no alarm could have read, as before an upgrade is finalized. */
+  /** Counts data that no alarm could have read. */
   public void ignore(long points, String reason) {
     if (points > 0) {
       dropped.addAndGet(points);

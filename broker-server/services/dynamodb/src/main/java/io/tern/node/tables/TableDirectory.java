@@ -9,7 +9,6 @@ import io.tern.node.service.NodeContext;
 import io.tern.proto.dynamodb.DescribeTableRequest;
 import io.tern.proto.tables.TableDefinition;
 import io.tern.proto.tables.TableQuestion;
-import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.List;
@@ -22,7 +21,6 @@ public final class TableDirectory extends Definitions<Table> {
   private static final Storage STORAGE =
       new Storage(
           ServiceDefinitions.prefix(ItemMachine.STORAGE.number()),
-          FeatureLevel.TABLES,
           "this table",
           new Quota(
               TableLimits.TABLES,

@@ -134,7 +134,7 @@ record BusApi(NodeContext node, Buses buses, Rules rules, PolicyChecks policies)
     if (name.isDefault()) {
       throw Replies.invalid("Cannot delete event bus default.");
     }
-    return buses.replace(
+    return buses.decide(
         caller,
         () -> {
           if (!rules.of(name).isEmpty()) {

@@ -4,7 +4,6 @@ import io.tern.node.api.Caller;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.buses.StoredBus;
-import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +19,6 @@ final class Buses extends LeasedDefinitions<Bus> {
         peers,
         new Storage(
             ServiceDefinitions.prefix(EventsService.NUMBER) + BusName.KEY_PREFIX,
-            FeatureLevel.TIMERS,
             "this event bus",
             new Quota(
                 EventsLimits.BUSES,

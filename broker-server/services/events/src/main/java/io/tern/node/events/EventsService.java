@@ -17,9 +17,7 @@ import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
-import io.tern.state.FeatureLevel;
 import java.util.List;
-import java.util.Map;
 
 /**
  * EventBridge. Buses and rules are definitions, and their deliveries go through the timer store.
@@ -64,11 +62,6 @@ public final class EventsService implements Service {
   @Override
   public ServiceWire wire() {
     return wire;
-  }
-
-  @Override
-  public Map<Integer, FeatureLevel> definitionLevels() {
-    return Map.of(NUMBER, FeatureLevel.TIMERS);
   }
 
   @Override

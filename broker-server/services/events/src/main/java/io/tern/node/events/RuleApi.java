@@ -168,7 +168,7 @@ record RuleApi(NodeContext node, Buses buses, Rules rules, RequestAuthorizer aut
 
   private CompletableFuture<EmptyResult> delete(Caller caller, DeleteRuleRequest request) {
     RuleName name = RuleName.of(caller, request);
-    return rules.replace(
+    return rules.decide(
         caller,
         () -> {
           var current = rules.stored(name.key());

@@ -6,10 +6,7 @@ import io.tern.node.api.CatalogueEdits.Edit;
 import io.tern.node.api.Replies;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.service.NodeContext;
-import io.tern.node.timers.Recurrence;
 import io.tern.proto.events.EmptyResult;
-import io.tern.state.FeatureLevel;
-import io.tern.state.Rejections;
 import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.state.limits.Limits;
 import io.tern.topics.filter.EventPatterns;
@@ -38,7 +35,6 @@ final class Rules extends LeasedDefinitions<EventRule> {
         peers,
         new Storage(
             ServiceDefinitions.prefix(EventsService.NUMBER) + RuleName.KEY_PREFIX,
-            FeatureLevel.TIMERS,
             "this rule",
             new Quota(
                 EventsLimits.RULES,
@@ -67,7 +63,7 @@ final class Rules extends LeasedDefinitions<EventRule> {
 
   CompletableFuture<EmptyResult> change(
       Caller caller, RuleName name, UnaryOperator<EventRule> change) {
-    return replace(
+    return decide(
             caller,
             () -> {
               Stored<EventRule> current = require(name);
@@ -95,10 +91,6 @@ final class Rules extends LeasedDefinitions<EventRule> {
   }
 
   private void admit(Object change, EventRule next) {
-    FeatureLevel level = Recurrence.levelOf(next.settings().getScheduleExpression());
-    if (!level.in(node.mirror().cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(level));
-    }
     long growth = next.heapBytes() - known(next.name()).map(EventRule::heapBytes).orElse(0L);
     if (growth > 0) {
       budget.reserve(change, next.name().bus().account(), growth, all());

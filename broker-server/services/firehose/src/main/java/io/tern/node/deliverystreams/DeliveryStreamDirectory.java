@@ -28,7 +28,6 @@ public final class DeliveryStreamDirectory extends Definitions<DeliveryStream> {
         node,
         new Storage(
             ServiceDefinitions.prefix(STORAGE.number()),
-            STORAGE.level(),
             "this delivery stream",
             new Quota(
                 FirehoseLimits.DELIVERY_STREAMS,

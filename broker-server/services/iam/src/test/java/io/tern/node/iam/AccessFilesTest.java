@@ -4,7 +4,6 @@ import static io.tern.node.iam.TestIam.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import java.io.IOException;
 import java.util.List;
@@ -89,16 +88,5 @@ class AccessFilesTest {
     }
     assertThatThrownBy(() -> iam.declare("whole: true"))
         .hasMessageContaining("ann still names staff");
-  }
-
-  @Test
-  void inlinePoliciesWaitUntilEveryNodeEnforcesThem() {
-    TestIam upgrading = TestIam.at(FeatureLevel.SERVICES);
-
-    assertThatThrownBy(() ->
-            upgrading.declare(
-                "declaration { users { name: 'ann' inline_policies { key: 'p' value: '%s' } } }"
-                    .formatted(TestIam.expand("Deny(*)"))))
-        .hasMessageContaining("This needs feature level " + FeatureLevel.IAM.level());
   }
 }

@@ -20,7 +20,6 @@ import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.Trim;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
-import io.tern.state.FeatureLevel;
 import io.tern.state.ReplicatedMachine;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -215,7 +214,6 @@ final class ReaderTask implements LeaderTask, ShardLeader.Readers {
   private boolean shouldClose(ShardState shard, long doneNumber) {
     return shard.getSegment() != 0
         && doneNumber > shard.getSegment()
-        && term.leaderTask(ShardLeader.class).hasLevel(FeatureLevel.STREAM_CLOCK)
         && (shard.getSegmentBytes() >= ReaderLimits.BUFFER_SEGMENT_BYTES
             || term.admission().lacksDiskSpace());
   }

@@ -7,7 +7,6 @@ import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamReply;
 import io.tern.proto.streams.StreamState;
 import io.tern.proto.streams.Trim;
-import io.tern.state.FeatureLevel;
 import io.tern.state.service.ServiceContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ final class LifecycleRules {
         }
       }
       changes.add(new ShardChange.StreamSynced(dated(stream, known == null ? stream : known, now)));
-    } else if (FeatureLevel.STREAM_CLOCK.in(now.logic()) && known.getReshardingsCount() == 0) {
+    } else if (now.rules().hasStreamClock() && known.getReshardingsCount() == 0) {
       changes.add(new ShardChange.StreamSynced(dated(known, known, now)));
     }
     return ShardMachine.reply(StreamReply.Status.DONE);
@@ -43,7 +42,7 @@ final class LifecycleRules {
 
   /** Adds when shards were closed, and what has expired, which a longer retention does not undo. */
   private static StreamState dated(StreamState stream, StreamState before, ServiceContext now) {
-    if (!FeatureLevel.STREAM_CLOCK.in(now.logic())) {
+    if (!now.rules().hasStreamClock()) {
       return stream;
     }
     StreamState.Builder dated =
@@ -97,7 +96,7 @@ final class LifecycleRules {
       }
     }
     Extent open = Shards.openSegment(shard);
-    boolean hasClock = FeatureLevel.STREAM_CLOCK.in(now.logic());
+    boolean hasClock = now.rules().hasStreamClock();
     boolean closes = hasClock && trim.getClose();
     if (shard.getSegment() != 0
         && draft.state().getStoredBytes() == open.getLength()
@@ -120,7 +119,7 @@ final class LifecycleRules {
   }
 
   private static boolean hasExpired(Extent segment, StreamState stream, ServiceContext now) {
-    if (FeatureLevel.STREAM_CLOCK.in(now.logic())) {
+    if (now.rules().hasStreamClock()) {
       return segment.getLastClockMillis() < Shards.horizonMillis(stream, now.retentionMillis());
     }
     long retentionMillis = Shards.retentionMillis(stream);

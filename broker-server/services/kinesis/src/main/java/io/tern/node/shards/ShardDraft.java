@@ -6,7 +6,6 @@ import io.tern.proto.streams.Extent;
 import io.tern.proto.streams.NumberRange;
 import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.ShardStateOrBuilder;
-import io.tern.state.FeatureLevel;
 import io.tern.state.service.ServiceContext;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -55,7 +54,7 @@ final class ShardDraft {
           .setSegmentMillis(millis)
           .setBlockNumber(frame.firstNumber());
     }
-    if (FeatureLevel.STREAM_CLOCK.in(now.logic())) {
+    if (now.rules().hasStreamClock()) {
       noteClock(now.retentionMillis(), millis);
     }
     changes.add(
@@ -107,7 +106,7 @@ final class ShardDraft {
   /** Deletes the oldest segment, which is closed. */
   void deleteSegment(Extent segment, ServiceContext now) {
     long expected = Math.max(1, state.getTrimmedNumber());
-    if (FeatureLevel.STREAM_CLOCK.in(now.logic()) && segment.getFirstNumber() > expected) {
+    if (now.rules().hasStreamClock() && segment.getFirstNumber() > expected) {
       if (state.getGapsCount() == ShardLimits.GAPS) {
         state.removeGaps(0);
       }

@@ -6,7 +6,6 @@ import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamReply;
 import io.tern.proto.streams.TierCommand;
 import io.tern.proto.streams.TierSegment;
-import io.tern.state.FeatureLevel;
 import io.tern.state.service.ServiceContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +23,7 @@ final class TierRules {
   static StreamReply decide(
       ShardIndex index, TierCommand command, ServiceContext now, List<ShardChange> changes) {
     boolean mayBegin = index.tier() == 0 && command.getStepCase() == TierCommand.StepCase.BEGIN;
-    if (FeatureLevel.TIERED_STORAGE.in(now.logic())
+    if (now.rules().movesSegmentsToTiers()
         && command.getTier() != 0
         && (mayBegin || command.getTier() == index.tier())) {
       switch (command.getStepCase()) {
@@ -111,7 +110,7 @@ final class TierRules {
             new ShardChange.ObjectsReleased(
                 Release.newBuilder()
                     .setMillis(
-                        FeatureLevel.STREAM_CLOCK.in(now.logic())
+                        now.rules().hasStreamClock()
                             ? now.retentionMillis()
                             : now.time().wallMillis())
                     .setStream(shard.stream())

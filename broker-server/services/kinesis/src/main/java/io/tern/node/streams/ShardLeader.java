@@ -19,7 +19,6 @@ import io.tern.proto.streams.ShardState;
 import io.tern.proto.streams.StreamState;
 import io.tern.protocols.TernException;
 import io.tern.state.AppliedEntry;
-import io.tern.state.FeatureLevel;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.partition.PartitionMachine;
@@ -54,7 +53,6 @@ public final class ShardLeader implements LeaderTask {
   private final List<Readers> readers = new CopyOnWriteArrayList<>();
   private volatile long clockOffsetMillis;
   private volatile long lastEntryMillis;
-  private volatile int logic;
   private volatile boolean closed;
 
   /** Readers inside the node, which must count the records that they miss. */
@@ -95,10 +93,6 @@ public final class ShardLeader implements LeaderTask {
     return term.batcher().queueMillis() - lastEntryMillis;
   }
 
-  public boolean hasLevel(FeatureLevel level) {
-    return level.in(logic);
-  }
-
   /** The streams that the partition knows, as they change. */
   public Map<Long, StreamState> streams() {
     return Collections.unmodifiableMap(streams);
@@ -126,7 +120,6 @@ public final class ShardLeader implements LeaderTask {
   private void follow(ReplicatedMachine machine) {
     clockOffsetMillis = ((PartitionMachine) machine).retentionOffsetMillis();
     lastEntryMillis = term.batcher().queueMillis();
-    logic = machine.logic();
   }
 
   private void note(ShardChange change) {

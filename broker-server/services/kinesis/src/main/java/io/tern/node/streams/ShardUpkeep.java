@@ -11,7 +11,6 @@ import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamState;
 import io.tern.proto.streams.Trim;
 import io.tern.state.Command;
-import io.tern.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +64,7 @@ final class ShardUpkeep {
   }
 
   private boolean differs(StreamState state) {
-    return (state.getReshardingsCount() == 0 && leader.hasLevel(FeatureLevel.STREAM_CLOCK))
+    return state.getReshardingsCount() == 0
         || defined(state)
             .map(stream -> stream.definition().getVersion() > state.getVersion())
             .orElse(true);

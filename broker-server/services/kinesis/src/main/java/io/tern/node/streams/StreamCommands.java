@@ -1,14 +1,11 @@
 package io.tern.node.streams;
 
 import io.tern.node.api.Replies;
-import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.partition.CommandSender;
-import io.tern.node.service.LevelSender;
 import io.tern.node.shards.ShardMachine;
 import io.tern.proto.streams.StreamCommand;
 import io.tern.proto.streams.StreamReply;
 import io.tern.state.Command;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import java.util.concurrent.CompletableFuture;
@@ -16,10 +13,10 @@ import java.util.concurrent.Executor;
 
 /** Sends the commands of streams to the catalogue and to data partitions. */
 public final class StreamCommands {
-  private final LevelSender sender;
+  private final CommandSender router;
 
-  public StreamCommands(CatalogueMirror mirror, CommandSender router) {
-    this.sender = new LevelSender(FeatureLevel.STREAMS, mirror, router);
+  public StreamCommands(CommandSender router) {
+    this.router = router;
   }
 
   /** Sends a command to a data partition. The future completes on that executor. */
@@ -42,8 +39,8 @@ public final class StreamCommands {
     return StreamCommand.newBuilder().setSync(stream.stateIn(partition)).build();
   }
 
-  /** Sends any command that needs the level of streams, which a new cluster reaches in a moment. */
+  /** Sends any command. The future completes on that executor. */
   public CompletableFuture<Reply> send(PartitionId partition, Command command, Executor home) {
-    return sender.send(partition, command).whenCompleteAsync((_, _) -> {}, home);
+    return router.send(partition, command).whenCompleteAsync((_, _) -> {}, home);
   }
 }

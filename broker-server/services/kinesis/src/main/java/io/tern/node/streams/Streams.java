@@ -26,7 +26,7 @@ public record Streams(
 
   public static Streams of(NodeContext node) {
     StreamDirectory directory = new StreamDirectory(node.mirror(), node::upToDate);
-    StreamCommands commands = new StreamCommands(node.mirror(), node.router());
+    StreamCommands commands = new StreamCommands(node.router());
     StreamEdits edits = new StreamEdits(node.mirror(), node.clock(), directory, commands);
     Chunks chunks = new Chunks(node.mirror().keyring());
     Tiering tiering = new Tiering(node);

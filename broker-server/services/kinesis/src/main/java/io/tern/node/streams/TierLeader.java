@@ -25,7 +25,6 @@ import io.tern.proto.streams.TierMarkers;
 import io.tern.proto.streams.TierMarkersRequest;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Command;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
@@ -36,7 +35,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -54,7 +52,6 @@ final class TierLeader implements LeaderTask, TierRound.Partition {
 
   private volatile long tier;
   private volatile long loggedTier;
-  private volatile int logic;
   private volatile boolean hasApplied;
   private volatile boolean isFailing;
   private volatile boolean closed;
@@ -69,7 +66,6 @@ final class TierLeader implements LeaderTask, TierRound.Partition {
 
   @Override
   public void begin(ReplicatedMachine machine) {
-    logic = machine.logic();
     tier =
         ShardMachine.STORAGE.machineIn(machine).image().stream()
             .filter(StreamImagePart::hasTier)
@@ -81,7 +77,6 @@ final class TierLeader implements LeaderTask, TierRound.Partition {
 
   @Override
   public void applied(AppliedEntry entry, ReplicatedMachine machine) {
-    logic = machine.logic();
     for (ShardChange change : ShardMachine.STORAGE.changes(entry)) {
       if (change instanceof ShardChange.TierChanged changed) {
         tier = changed.tier();
@@ -105,9 +100,7 @@ final class TierLeader implements LeaderTask, TierRound.Partition {
         // Until its first entry, a restored partition still has the original cluster's folder.
         var _ = submit(new Command.Tick());
       }
-      // An older replica could not decode the commands.
-      boolean hasMore =
-          hasApplied && !closed && FeatureLevel.TIERED_STORAGE.in(logic) && round.run();
+      boolean hasMore = hasApplied && !closed && round.run();
       pauseMillis = hasMore ? 0 : TierLimits.ROUND_MILLIS;
       if (tier != loggedTier) {
         loggedTier = tier;
@@ -203,18 +196,11 @@ final class TierLeader implements LeaderTask, TierRound.Partition {
       throw RaftFailure.unavailable("The partitions are not known yet");
     }
     for (PartitionId partition : existing) {
-      try {
-        markers.addAll(
-            node.router()
-                .ask(partition, markersCall(node), TierMarkersRequest.getDefaultInstance())
-                .join()
-                .getNamesList());
-      } catch (CompletionException unanswered) {
-        // Below this level, the other leader may be too old to know the call.
-        if (FeatureLevel.CLUSTER_IDENTITY.in(logic)) {
-          throw unanswered;
-        }
-      }
+      markers.addAll(
+          node.router()
+              .ask(partition, markersCall(node), TierMarkersRequest.getDefaultInstance())
+              .join()
+              .getNamesList());
     }
     return List.copyOf(markers);
   }

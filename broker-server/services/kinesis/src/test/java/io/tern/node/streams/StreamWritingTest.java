@@ -47,7 +47,7 @@ class StreamWritingTest {
   private final CatalogueMirror mirror = new CatalogueMirror(_ -> number -> new UUID(0, number));
   private final StreamDirectory directory =
       new StreamDirectory(mirror, () -> CompletableFuture.completedFuture(null));
-  private final StreamCommands commands = new StreamCommands(mirror, this::send);
+  private final StreamCommands commands = new StreamCommands(this::send);
   private final StreamEdits edits =
       new StreamEdits(mirror, WallClock.system(), directory, commands);
 

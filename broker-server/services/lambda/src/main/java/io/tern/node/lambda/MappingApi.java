@@ -29,7 +29,6 @@ import io.tern.proto.mappings.MappingDefinition;
 import io.tern.proto.readers.ReaderStart;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
-import io.tern.state.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,13 +129,9 @@ final class MappingApi {
         "Tern does not support an event source in another account.");
   }
 
-  /** An older node could not run the mapping. A cluster at level 0 is new. */
-  private void checkFilters(EventSourceMappingConfiguration.Builder settings) {
-    EventFilter filter = new EventFilter(settings.getFilterCriteria());
-    int level = node.mirror().cluster().logic();
-    require(
-        level == 0 || FeatureLevel.CONNECTOR_ACCESS.in(level) || filter.isWithinSnsLimits(),
-        "This filter pattern can be used once all nodes have been upgraded.");
+  /** Compiling the patterns throws if one is not valid. */
+  private static void checkFilters(EventSourceMappingConfiguration.Builder settings) {
+    var _ = new EventFilter(settings.getFilterCriteria());
   }
 
   /** Whether an ARN can be called depends on the options of the node that runs the mapping. */

@@ -40,11 +40,6 @@ public final class EventFilter {
     this.patterns = new EventPatterns(policies);
   }
 
-  /** Whether nodes that apply SNS's limits to patterns can read these. */
-  public boolean isWithinSnsLimits() {
-    return policies.stream().allMatch(FilterPolicy::isPatternWithinSnsLimits);
-  }
-
   /**
    * As on AWS, a pattern for JSON does not match plain text, nor the other way round. An event that
    * cannot be compared may match, so it is accepted.

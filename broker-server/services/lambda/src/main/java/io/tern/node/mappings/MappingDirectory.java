@@ -8,7 +8,6 @@ import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.mappings.MappingDefinition;
 import io.tern.protocols.TernException;
-import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
@@ -27,7 +26,6 @@ public final class MappingDirectory extends Definitions<Mapping> {
         node,
         new Storage(
             ServiceDefinitions.prefix(SERVICE),
-            FeatureLevel.MAPPINGS,
             "this mapping",
             new Quota(
                 MappingLimits.MAPPINGS,
@@ -117,7 +115,7 @@ public final class MappingDirectory extends Definitions<Mapping> {
    */
   public CompletableFuture<Mapping> edit(
       Caller caller, String arn, Consumer<MappingDefinition.Builder> change) {
-    return replace(
+    return decide(
         caller,
         () -> {
           Stored<Mapping> current = existing(arn);
@@ -133,7 +131,7 @@ public final class MappingDirectory extends Definitions<Mapping> {
 
   /** Deletes a mapping, and returns it as it was. */
   public CompletableFuture<Mapping> delete(Caller caller, String arn) {
-    return replace(caller, () -> removal(existing(arn)));
+    return decide(caller, () -> removal(existing(arn)));
   }
 
   private Stored<Mapping> existing(String arn) {

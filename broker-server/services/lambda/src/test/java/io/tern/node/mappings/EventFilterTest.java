@@ -1,11 +1,13 @@
 package io.tern.node.mappings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.tern.node.streams.StoredRecord;
 import io.tern.proto.lambda.FilterCriteria;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,10 +49,10 @@ class EventFilterTest {
   void wildcardsAreLimitedByTheirComplexity() {
     String pattern = "{\"data\":[{\"wildcard\":\"%s\"}]}";
 
-    assertThat(filter(pattern.formatted("*" + "a".repeat(20))).isWithinSnsLimits()).isTrue();
-    assertThat(filter(pattern.formatted("a*b*c*d*e")).isWithinSnsLimits()).isFalse();
-    assertThat(filter(pattern.formatted("x".repeat(4_000) + "a*b*c*d*")).isWithinSnsLimits())
-        .isFalse();
+    for (String allowed :
+        List.of("*" + "a".repeat(20), "a*b*c*d*e", "x".repeat(4_000) + "a*b*c*d*")) {
+      assertThatCode(() -> filter(pattern.formatted(allowed))).doesNotThrowAnyException();
+    }
     assertThatThrownBy(() -> filter(pattern.formatted("*a".repeat(8))))
         .hasMessageContaining("Invalid filter");
   }

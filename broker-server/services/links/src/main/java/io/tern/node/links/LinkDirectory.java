@@ -12,7 +12,6 @@ import io.tern.proto.connectors.ConnectorGrant;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.Remote;
 import io.tern.state.Command;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.QueueDefinition;
@@ -47,7 +46,6 @@ final class LinkDirectory {
             node,
             new Definitions.Storage(
                 LinkKeys.link("").name(),
-                FeatureLevel.LINKS,
                 "remotes and links",
                 new Definitions.Quota(
                     LinkLimits.LINKS,

@@ -4,7 +4,6 @@ import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
-import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.partition.LeaderComponent;
 import io.tern.node.queues.QueueRouter;
 import io.tern.node.service.AlertRule;
@@ -24,7 +23,6 @@ import io.tern.proto.links.PutRemoteRequest;
 import io.tern.proto.links.UpdateLinkRequest;
 import io.tern.protocols.OperationTable;
 import io.tern.state.Bytes;
-import io.tern.state.FeatureLevel;
 import io.tern.state.TopicName;
 import java.util.List;
 import java.util.Map;
@@ -87,11 +85,6 @@ public final class Links implements Service {
   /** Remotes and links belong to the cluster's own account. */
   private <D> List<D> visible(Caller caller, List<D> all) {
     return caller.account().equals(node.directory().ownAccount()) ? all : List.of();
-  }
-
-  @Override
-  public Map<Integer, FeatureLevel> definitionLevels() {
-    return Map.of(LinkKeys.SERVICE, FeatureLevel.LINKS);
   }
 
   @Override

@@ -23,7 +23,6 @@ import io.tern.proto.scheduler.ScheduleGroupSummary;
 import io.tern.proto.scheduler.TagResourceRequest;
 import io.tern.proto.scheduler.UntagResourceRequest;
 import io.tern.proto.schedules.StoredGroup;
-import io.tern.state.FeatureLevel;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.state.limits.Limits;
@@ -50,7 +49,6 @@ final class Groups extends Definitions<Group> {
         node,
         new Storage(
             ServiceDefinitions.prefix(SchedulerService.NUMBER),
-            FeatureLevel.TIMERS,
             "this schedule group",
             new Quota(
                 SchedulerLimits.GROUPS,

@@ -4,11 +4,8 @@ import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.Protections;
-import io.tern.node.api.Replies;
 import io.tern.node.service.NodeContext;
 import io.tern.node.targets.Members;
-import io.tern.node.targets.TargetRequests;
-import io.tern.node.timers.Recurrence;
 import io.tern.node.timers.Timers;
 import io.tern.proto.scheduler.CreateScheduleRequest;
 import io.tern.proto.scheduler.CreateScheduleResult;
@@ -21,10 +18,7 @@ import io.tern.proto.scheduler.UpdateScheduleRequest;
 import io.tern.proto.scheduler.UpdateScheduleResult;
 import io.tern.proto.schedules.ScheduleRead;
 import io.tern.proto.schedules.ScheduleWrite;
-import io.tern.proto.schedules.StoredSchedule;
 import io.tern.protocols.TernException;
-import io.tern.state.FeatureLevel;
-import io.tern.state.Rejections;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -89,10 +83,7 @@ record ScheduleApi(
               .setClientToken(Members.text(request, "client_token"));
           return write.getCreates() ? groups.requireStored(caller, name) : groupOf(caller, request);
         })
-        .thenCompose(group -> {
-          requireLevel(write.getSchedule());
-          return write(caller, group, write);
-        })
+        .thenCompose(group -> write(caller, group, write))
         .thenApply(_ -> settings.getArn());
   }
 
@@ -121,17 +112,6 @@ record ScheduleApi(
               settings.getArn(),
               zone);
         });
-  }
-
-  /** An older node could not fire it. */
-  private void requireLevel(StoredSchedule schedule) {
-    FeatureLevel level =
-        TargetRequests.isDirectPublish(schedule.getRoute())
-            ? FeatureLevel.DELIVERY_SHARES
-            : Recurrence.levelOf(schedule.getSettings().getScheduleExpression());
-    if (!level.in(node.mirror().cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(level));
-    }
   }
 
   private CompletableFuture<EmptyResult> write(

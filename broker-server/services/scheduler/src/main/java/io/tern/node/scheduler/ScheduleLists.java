@@ -135,9 +135,7 @@ record ScheduleLists(
               page.getFailuresList().stream()
                   .filter(each -> each.getSender().equals(timer.getName()))
                   .toList();
-          // A leader of an earlier release returns all schedules.
-          if (!(question.getFailingOnly() && failures.isEmpty())
-              && filter.test(Schedule.stored(timer).getSettings())) {
+          if (filter.test(Schedule.stored(timer).getSettings())) {
             if (found.size() == most) {
               return new Found(found, name + "/" + question.getAfter());
             }

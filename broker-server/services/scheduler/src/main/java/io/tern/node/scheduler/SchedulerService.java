@@ -14,9 +14,7 @@ import io.tern.proto.timers.Delivery;
 import io.tern.protocols.RequestConstraints;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
-import io.tern.state.FeatureLevel;
 import java.util.List;
-import java.util.Map;
 
 /**
  * EventBridge Scheduler. Only groups are declared as resources, because no node has all schedules.
@@ -47,11 +45,6 @@ public final class SchedulerService implements Service {
   @Override
   public ServiceWire wire() {
     return wire;
-  }
-
-  @Override
-  public Map<Integer, FeatureLevel> definitionLevels() {
-    return Map.of(NUMBER, FeatureLevel.TIMERS);
   }
 
   @Override

@@ -10,7 +10,6 @@ import io.tern.node.outbound.Outcome;
 import io.tern.node.queues.ReceivedNotification;
 import io.tern.proto.content.BroadcastProgress;
 import io.tern.state.Bytes;
-import io.tern.state.FeatureLevel;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand.Successor;
 import io.tern.state.catalogue.ListMember;
@@ -115,8 +114,7 @@ final class BroadcastStep {
     if (!hasMembers() || progress.getAttempts() > 0) {
       awaitCalls(() -> true, BroadcastLimits.LINGER_MILLIS);
     }
-    if (!FeatureLevel.DESTINATIONS.in(ports.mirror().cluster().logic())
-        || !lane.carried().keep(message, open)) {
+    if (!lane.carried().keep(message, open)) {
       awaitCalls(() -> true, TimeUnit.DAYS.toMillis(1));
     }
     long pauseMillis = Math.max(destinationPauseMillis, pauseMillis(isCutShort));

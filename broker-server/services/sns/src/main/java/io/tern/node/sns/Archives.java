@@ -4,7 +4,6 @@ import static io.tern.node.api.Replies.unexpected;
 
 import io.tern.node.api.Caller;
 import io.tern.node.partition.PartitionRouter;
-import io.tern.node.raft.RaftFailure;
 import io.tern.node.topics.TopicComponent;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand.InspectTopic;
@@ -57,20 +56,11 @@ final class Archives {
       Caller caller, TopicDefinition topic, SubscriptionId subscription) {
     return caller
         .bringHome(router.ask(topic.partition(), TopicComponent.REPLAY_STATUS, subscription))
-        .exceptionallyCompose(Archives::emptyIfRefused)
         .thenCompose(known ->
             known.isPresent()
                 ? CompletableFuture.completedFuture(known)
                 : throughTheLog(caller, topic, subscription))
         .thenApply(status -> status.map(Archives::shown));
-  }
-
-  /** An older leader does not know the call. */
-  private static CompletableFuture<Optional<ReplayStatus>> emptyIfRefused(Throwable failure) {
-    return RaftFailure.causeOf(failure) instanceof RaftFailure told
-            && told.kind() == RaftFailure.Kind.UNAVAILABLE
-        ? CompletableFuture.completedFuture(Optional.empty())
-        : CompletableFuture.failedFuture(failure);
   }
 
   private CompletableFuture<Optional<ReplayStatus>> throughTheLog(

@@ -5,7 +5,6 @@ import io.tern.node.api.CatalogueEdits;
 import io.tern.node.raft.RaftFailure;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
-import io.tern.state.FeatureLevel;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.CreateTopic;
 import io.tern.state.TopicDefinitionCommand.Subscribe;
@@ -47,10 +46,7 @@ final class DirectTopics {
   CompletableFuture<TopicDefinition> topic(Caller caller, String protocol, String recipient) {
     TopicName name = new TopicName(caller.region(), caller.account(), DirectMessages.TOPIC);
     boolean isOwn =
-        FeatureLevel.DESTINATIONS.in(directory.mirror().cluster().logic())
-            && Arn.split(recipient)
-                .filter(arn -> arn.account().equals(caller.account()))
-                .isPresent();
+        Arn.split(recipient).filter(arn -> arn.account().equals(caller.account())).isPresent();
     if (!isOwn) {
       return topic(caller, name, protocol, DirectMessages.SHARED);
     }

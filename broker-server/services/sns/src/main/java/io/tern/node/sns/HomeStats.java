@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 record HomeStats(SubscriptionMirror mirror, HomeAnswer all) {
 
   /**
-   * Asks each home once. Never fails: a leader that is silent, or older, has said nothing.
+   * Asks each home once. Never fails: a leader that is silent has said nothing.
    *
    * @param topics if it is only one, the answer has its last hour and its failures too
    * @param subscriptions of those topics

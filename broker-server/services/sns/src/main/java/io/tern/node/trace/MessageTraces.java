@@ -20,7 +20,6 @@ import io.tern.proto.trace.TraceMessageResult;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
-import io.tern.state.FeatureLevel;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -92,11 +91,6 @@ public final class MessageTraces implements Service, LeaderComponent {
   @Override
   public List<LeaderComponent> components() {
     return List.of(this);
-  }
-
-  @Override
-  public Map<Integer, FeatureLevel> definitionLevels() {
-    return Map.of(SERVICE, FeatureLevel.MESSAGE_TRACE);
   }
 
   @Override

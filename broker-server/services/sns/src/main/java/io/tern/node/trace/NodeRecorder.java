@@ -10,7 +10,6 @@ import io.tern.proto.peer.EventsQuestion;
 import io.tern.proto.peer.MessageEvent;
 import io.tern.proto.peer.MessageEvents;
 import io.tern.proto.trace.TraceState;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;
@@ -77,11 +76,6 @@ final class NodeRecorder implements Recorder, AutoCloseable {
     this.node = node;
     this.mirror = node.mirror();
     this.recordsEverything = node.config().testMode();
-  }
-
-  @Override
-  public boolean isAvailable() {
-    return FeatureLevel.MESSAGE_TRACE.in(mirror.cluster().logic());
   }
 
   boolean isOn() {
@@ -184,24 +178,20 @@ final class NodeRecorder implements Recorder, AutoCloseable {
 
   @Override
   public void report(QueueDefinition queue, List<MessageEvent> events) {
-    if (isAvailable()) {
-      events.stream()
-          .map(each -> shortened(each).build())
-          .collect(
-              Collectors.groupingBy(
-                  each -> queue.part(new QueueId(each.getQueue()).partIndex()).partition()))
-          .forEach((partition, own) ->
-              own.stream()
-                  .gather(Gatherers.windowFixed(TraceLimits.CALL_EVENTS))
-                  .forEach(some -> send(partition, some)));
-    }
+    events.stream()
+        .map(each -> shortened(each).build())
+        .collect(
+            Collectors.groupingBy(
+                each -> queue.part(new QueueId(each.getQueue()).partIndex()).partition()))
+        .forEach((partition, own) ->
+            own.stream()
+                .gather(Gatherers.windowFixed(TraceLimits.CALL_EVENTS))
+                .forEach(some -> send(partition, some)));
   }
 
   @Override
   public void report(PartitionId partition, MessageEvent event) {
-    if (isAvailable()) {
-      send(partition, List.of(event));
-    }
+    send(partition, List.of(event));
   }
 
   private void send(PartitionId partition, List<MessageEvent> events) {

@@ -10,7 +10,6 @@ import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.CatalogueMirror;
-import io.tern.node.partition.RetryingBarrier;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.trace.ListRecordingsRequest;
 import io.tern.proto.trace.ListRecordingsResult;
@@ -21,8 +20,6 @@ import io.tern.proto.trace.RecordTopicResult;
 import io.tern.proto.trace.Recording;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
-import io.tern.state.FeatureLevel;
-import io.tern.state.Rejections;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.ResourceDefinition;
@@ -89,21 +86,9 @@ final class RecordingApi {
               + TraceLimits.RECORDING_SECONDS
               + " seconds (one day).");
     }
-    // A new cluster reaches the level in a moment.
-    RetryingBarrier level =
-        new RetryingBarrier(
-            () -> directory.upToDate(caller).thenRun(this::requireLevel), node.clock());
     return edits
-        .edit(
-            caller,
-            () -> caller.bringHome(level.get()).thenApply(_ -> edit(arn, resource, seconds)))
+        .edit(caller, () -> directory.upToDate(caller).thenApply(_ -> edit(arn, resource, seconds)))
         .thenCompose(recording -> caller.bringHome(informLeaders()).thenApply(_ -> recording));
-  }
-
-  private void requireLevel() {
-    if (!FeatureLevel.MESSAGE_TRACE.in(mirror.cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(FeatureLevel.MESSAGE_TRACE));
-    }
   }
 
   private Edit<Recording> edit(String arn, long resource, int seconds) {

@@ -19,7 +19,6 @@ import io.tern.proto.trace.TraceState;
 import io.tern.proto.trace.TracedCopy;
 import io.tern.protocols.MessageSearch;
 import io.tern.state.Arn;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.BrowseLimits;
 import java.time.Instant;
@@ -165,7 +164,7 @@ final class TraceCall {
         Math.max(copies.size(), hits().count()) > TraceLimits.COPIES
             || token.length() > TraceLimits.TOKEN_CHARACTERS;
     warnOfSearch(topics, !copies.isEmpty());
-    warnOfSenders(answers, isEvent || copies.isEmpty());
+    warnOfSenders(answers);
     warnOfRecording(answers, sentMillis(events, present));
     warnIf(
         isFull || answers.values().stream().anyMatch(EventsAnswer::getTruncated),
@@ -242,18 +241,13 @@ final class TraceCall {
         .orElse(0);
   }
 
-  private void warnOfSenders(Map<PartitionId, EventsAnswer> answers, boolean mayBeEvent) {
+  private void warnOfSenders(Map<PartitionId, EventsAnswer> answers) {
     warnIf(
         cursors.values().stream().anyMatch(SearchCursor::getPendingHidden)
             || answers.values().stream()
                 .flatMap(each -> each.getEventsList().stream())
                 .anyMatch(scope::isWithheld),
         "Deliveries of rules, schedules and alarms that you may not read are not shown.");
-    warnIf(
-        mayBeEvent
-            && cursors.values().stream()
-                .anyMatch(each -> each.getPass() == Pass.DONE && !each.getPendingDone()),
-        "Some nodes run an older version, which cannot find an event by its ID.");
   }
 
   private void warnOfSubscriptions(List<MessageEvent> events) {
@@ -274,14 +268,10 @@ final class TraceCall {
         isFound ? passed.stream().anyMatch(topics::contains) : !topics.isEmpty(),
         "Subscribed queues of other accounts were not searched.");
     warnIf(scope.isPartial(), "Queues and subscriptions that you may not read were not searched.");
-    String cause =
-        FeatureLevel.MESSAGE_TRACE.in(node.mirror().cluster().logic())
-            ? "did not answer"
-            : "did not answer or runs an older version";
     cursors.forEach((partition, cursor) -> {
       warnIf(
           cursor.getPass() == Pass.FAILED,
-          "Partition " + partition.number() + " was not searched: its leader " + cause + ".");
+          "Partition " + partition.number() + " was not searched: its leader did not answer.");
       warnIf(
           cursor.getBlocked(),
           "The search of a queue stopped at a long run of deleted messages. Try again later.");

@@ -137,7 +137,7 @@ public final class BacklogMonitor implements LeaderComponent {
         .measure(own, term.rows(), () -> node.clock().monotonicNanos() - endNanos < 0);
   }
 
-  /** The last report counts during an election. A leader of an older version gives none. */
+  /** The last report counts during an election, and until a new leader has measured. */
   private void ask(PartitionId partition, Headroom own) {
     if (!asked.contains(partition)) {
       CompletableFuture<BacklogReport> answer = node.router().ask(partition, REPORT, own);

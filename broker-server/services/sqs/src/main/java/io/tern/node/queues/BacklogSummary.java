@@ -42,7 +42,6 @@ final class BacklogSummary {
     if (headroom.hasMemoryBytes()) {
       rank(each -> each.getMemoryBytes() - BacklogLimits.SMALL_BACKLOG_BYTES);
     }
-    rank(each -> each.getNearCap() ? 1 : 0);
     rank(each -> each.getDeadLetterQueue() != 0 ? 1 : 0);
     rank(MaximumSize::permille);
     // The topics of other accounts know a queue only by its ID.

@@ -15,11 +15,7 @@ import io.tern.state.Reply;
 import io.tern.state.TopicCommand;
 import io.tern.state.TopicId;
 import io.tern.state.catalogue.TopicDefinition;
-import io.tern.state.crossing.OutboxEntry;
-import io.tern.state.crossing.TopicCrossing;
-import io.tern.state.limits.BacklogLimits;
 import io.tern.state.partition.PartitionMachine;
-import io.tern.state.topic.FanOutTarget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -82,49 +78,28 @@ final class BacklogTask implements LeaderTask {
 
   @Override
   public boolean needsNoMemory(Command command) {
-    return switch (command) {
-      case Command.SendMessage send -> !backlogs.isIndexInMemory() || isPlain(send);
-      case TopicCommand.Publish publish -> !backlogs.isIndexInMemory() || publish.group().isEmpty();
-      case Command _ -> false;
-    };
-  }
-
-  private boolean isPlain(Command.SendMessage send) {
-    QueueSize size = backlogs.find(send.queue());
-    boolean isDelayed =
-        send.delayMillis() == Command.QUEUE_DEFAULT
-            ? size != null && size.isDelayed()
-            : send.delayMillis() > 0;
-    return send.group().isEmpty() && !isDelayed;
+    return command instanceof Command.SendMessage || command instanceof TopicCommand.Publish;
   }
 
   @Override
   public @Nullable Reply throttle(Command command, boolean usesReserve) {
     return switch (command) {
-      case Command.SendMessage send ->
-          ofQueue(send.queue())
-              .filter(found -> found.reason() != Reason.CAP)
-              .map(Throttled::refusal)
-              .orElse(null);
-      case TopicCommand.Publish publish -> ofPublish(publish, usesReserve);
+      case Command.SendMessage send -> ofQueue(send.queue()).map(Throttled::refusal).orElse(null);
+      case TopicCommand.Publish publish -> usesReserve ? null : ofPublish(publish);
       case TopicCommand.AdvanceReplay replay ->
           replay.messages().stream()
               .flatMap(each -> ofQueue(each.target().queue()).stream())
               .findFirst()
               .map(Throttled::refusal)
               .orElse(null);
-      case Command.AcceptDeliveries deliveries when backlogs.isIndexInMemory() ->
-          ofDeliveries(deliveries);
       case Command _ -> null;
     };
   }
 
-  private @Nullable Reply ofPublish(TopicCommand.Publish publish, boolean usesReserve) {
-    Optional<Throttled> found = usesReserve ? Optional.empty() : ofTopic(publish.topic());
+  private @Nullable Reply ofPublish(TopicCommand.Publish publish) {
+    Optional<Throttled> found = ofTopic(publish.topic());
     for (int i = 0; found.isEmpty() && i < publish.targets().size(); i++) {
-      found =
-          ofQueue(publish.targets().get(i).queue())
-              .filter(each -> !usesReserve || each.reason() == Reason.CAP);
+      found = ofQueue(publish.targets().get(i).queue());
     }
     return found
         .map(each ->
@@ -150,21 +125,6 @@ final class BacklogTask implements LeaderTask {
                     .flatMap(name -> known.ofAccount(name.account(), "topic " + name.name())));
   }
 
-  /** The relay tries again, so what a queue at its cap would drop stays in the outbox. */
-  private @Nullable Reply ofDeliveries(Command.AcceptDeliveries deliveries) {
-    for (OutboxEntry entry : deliveries.entries()) {
-      if (entry.crossing() instanceof TopicCrossing.CarriedFanOut carried) {
-        for (FanOutTarget target : carried.fanOut().targets()) {
-          QueueSize size = backlogs.find(target.queue());
-          if (size != null && size.capPercent() >= BacklogLimits.CAP_HOLD_PERCENT) {
-            return Throttled.of(backlogs.describe(size), Reason.CAP).refusal();
-          }
-        }
-      }
-    }
-    return null;
-  }
-
   /** A queue of this partition is also judged by its size at this moment. */
   private Optional<Throttled> ofQueue(QueueId queue) {
     Throttles known = throttles.get();
@@ -173,9 +133,7 @@ final class BacklogTask implements LeaderTask {
       return known.find(queue.whole().number());
     }
     MaximumSize maximum = size.maximum(mirror);
-    if (known.isEmpty()
-        && maximum.equals(MaximumSize.NONE)
-        && size.capPercent() < BacklogLimits.CAP_THROTTLE_PERCENT) {
+    if (known.isEmpty() && maximum.equals(MaximumSize.NONE)) {
       return Optional.empty();
     }
     Backlog now = backlogs.describe(size);
@@ -188,7 +146,6 @@ final class BacklogTask implements LeaderTask {
         .or(() ->
             known
                 .find(now.getId())
-                .filter(found -> maximum.isSpread() || found.reason() != Reason.QUEUE_MAXIMUM))
-        .or(() -> Optional.of(Throttled.of(now, Reason.CAP)).filter(_ -> now.getNearCap()));
+                .filter(found -> maximum.isSpread() || found.reason() != Reason.QUEUE_MAXIMUM));
   }
 }

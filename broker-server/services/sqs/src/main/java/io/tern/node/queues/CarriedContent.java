@@ -18,11 +18,9 @@ import java.util.UUID;
 final class CarriedContent {
   private final NotificationRendering rendering;
   private final Keyring keyring;
-  private final Recorder recorder;
   private final EncryptedMessages messages;
 
-  CarriedContent(NotificationRendering rendering, Keyring keyring, Recorder recorder) {
-    this.recorder = recorder;
+  CarriedContent(NotificationRendering rendering, Keyring keyring) {
     this.rendering = rendering;
     this.keyring = keyring;
     this.messages = keyring.messages();
@@ -75,9 +73,7 @@ final class CarriedContent {
 
   private Bytes withNewId(MessageContent message, MessageOrigin origin) {
     MessageContent.Builder next = message.toBuilder();
-    if (recorder.isAvailable()) {
-      next.setOrigin(Origins.redriven(origin, Origins.id(message)));
-    }
+    next.setOrigin(Origins.redriven(origin, Origins.id(message)));
     UUID id = UUID.randomUUID();
     return messages.seal(
         next.setIdHigh(id.getMostSignificantBits())

@@ -6,7 +6,6 @@ import io.tern.proto.backlog.Backlog;
 import io.tern.proto.backlog.BacklogReport;
 import io.tern.proto.backlog.Headroom;
 import io.tern.state.Change;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.TopicChange;
@@ -28,25 +27,19 @@ import org.jspecify.annotations.Nullable;
  * BacklogMonitor} has them measured on its own thread.
  */
 final class PartitionBacklogs implements QueueListener {
-  private static final long REMEMBERED_PUBLISH_BYTES = 56;
-
-  private record TopicSize(long firstBody, long memoryBytes) {}
 
   private final PartitionId partition;
   private final CatalogueMirror mirror;
   private final Map<QueueId, QueueSize> queues = new ConcurrentHashMap<>();
-  private final Map<TopicId, TopicSize> topics = new ConcurrentHashMap<>();
+
+  /** The number of the first body of each topic that has any. */
+  private final Map<TopicId, Long> firstBodies = new ConcurrentHashMap<>();
+
   private final List<QueueId> changed = new ArrayList<>();
-  private volatile boolean isIndexInMemory = true;
 
   PartitionBacklogs(PartitionId partition, CatalogueMirror mirror) {
     this.partition = partition;
     this.mirror = mirror;
-  }
-
-  /** Whether messages take memory and have caps, as they do until an upgrade is finalized. */
-  boolean isIndexInMemory() {
-    return isIndexInMemory;
   }
 
   @Nullable QueueSize find(QueueId queue) {
@@ -65,47 +58,27 @@ final class PartitionBacklogs implements QueueListener {
 
   /** The queues follow with the first entry, after which all gauges count as changed. */
   void begin(PartitionMachine machine) {
-    isIndexInMemory = !FeatureLevel.INDEX_ROWS.in(machine.logic());
-    changed.addAll(queues.keySet());
     machine.topicsWithBodies().forEach(topic -> update(topic.topic(), machine));
   }
 
   void applied(List<Change> changes, PartitionMachine machine) {
-    int bodyBytes = 0;
     for (Change change : changes) {
       switch (change) {
-        case Change.MessageStored c -> add(c.queue(), c.content().size(), 0, machine);
-        case Change.MessageArrived c -> add(c.queue(), c.content().size(), 0, machine);
-        case TopicChange.BodyStored c -> {
-          // Its notifications follow it.
-          bodyBytes = c.content().size();
-          update(c.topic(), machine);
-        }
-        case TopicChange.NotificationStored c -> add(c.queue(), 0, bodyBytes, machine);
+        case TopicChange.BodyStored c -> update(c.topic(), machine);
         case Change.MessageParked c ->
             Optional.ofNullable(find(c.queue())).ifPresent(QueueSize::movedOut);
         case TopicChange.BodiesForgotten c -> update(c.topic(), machine);
-        case TopicChange.PublishRemembered c -> update(c.topic(), machine);
-        case TopicChange.PublishesForgotten c -> update(c.topic(), machine);
         case TopicChange.TopicRemoved c -> update(c.topic(), machine);
-        case Change.LogicAdvanced _ -> begin(machine);
         case Change _ -> {}
       }
     }
     for (QueueId queue : changed) {
       QueueView view = machine.queue(queue);
       if (view != null) {
-        sizeOf(view).update(view, machine.bytes(queue), isIndexInMemory);
+        sizeOf(view).update(view, machine.bytes(queue));
       }
     }
     changed.clear();
-  }
-
-  private void add(QueueId queue, int ownBytes, int sharedBytes, PartitionMachine machine) {
-    QueueView view = FeatureLevel.MESSAGE_SIZES.in(machine.logic()) ? null : machine.queue(queue);
-    if (view != null) {
-      sizeOf(view).added(ownBytes, sharedBytes);
-    }
   }
 
   private QueueSize sizeOf(QueueView view) {
@@ -114,11 +87,10 @@ final class PartitionBacklogs implements QueueListener {
 
   private void update(TopicId topic, PartitionMachine machine) {
     TopicView view = machine.topic(topic);
-    long publishes = view != null && isIndexInMemory ? view.rememberedPublishes() : 0;
-    if (view == null || (view.firstBody() == view.nextBody() && publishes == 0)) {
-      topics.remove(topic);
+    if (view == null || view.firstBody() == view.nextBody()) {
+      firstBodies.remove(topic);
     } else {
-      topics.put(topic, new TopicSize(view.firstBody(), publishes * REMEMBERED_PUBLISH_BYTES));
+      firstBodies.put(topic, view.firstBody());
     }
   }
 
@@ -154,7 +126,7 @@ final class PartitionBacklogs implements QueueListener {
         size.roundPassed();
       }
     }
-    topics.forEach((id, size) ->
+    firstBodies.forEach((id, firstBody) ->
         mirror
             .topic(id)
             .ifPresent(topic ->
@@ -163,11 +135,8 @@ final class PartitionBacklogs implements QueueListener {
                         .setId(id.number())
                         .setAccount(topic.name().account())
                         .setName("topic " + topic.name().name())
-                        .setMemoryBytes(size.memoryBytes())
                         .setDiskBytes(
-                            headroom.hasDiskBytes()
-                                ? rows.space().bodyBytes(id, size.firstBody())
-                                : 0)
+                            headroom.hasDiskBytes() ? rows.space().bodyBytes(id, firstBody) : 0)
                         .build())));
     return summary.report();
   }

@@ -78,7 +78,7 @@ public final class QueueLeaderTask implements LeaderTask {
         .add(
             new ParkedPayload(
                 (destination, number) -> term.rows().parked(destination, number),
-                new CarriedContent(ports.rendering(), ports.keyring(), ports.recorder()),
+                new CarriedContent(ports.rendering(), ports.keyring()),
                 deadLetters));
   }
 

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * One queue's size, as its leader knows it. The index has the exact total of the messages that were
- * stored from level 30 on. Older ones are estimated: one that leaves counts as an average one, and
- * those of earlier terms are sampled.
+ * stored from level 30 on. Older ones are estimated from a sample, and one that leaves counts as an
+ * average one.
  */
 final class QueueSize {
   /** A row's key, times and framing. */
@@ -37,7 +37,6 @@ final class QueueSize {
   private double diskBytes;
   private double messageBytes;
   private long memoryBytes;
-  private volatile int capPercent;
   private int deadLetterRounds;
   private MaximumSize maximum = MaximumSize.NONE;
   private long maximumAsOfChange = -1;
@@ -55,12 +54,8 @@ final class QueueSize {
     return settings.name();
   }
 
-  synchronized boolean isDelayed() {
-    return settings.delayMillis() > 0;
-  }
-
   synchronized boolean isEmpty() {
-    return messages == 0 && capPercent == 0 && deadLetterRounds == 0;
+    return messages == 0 && deadLetterRounds == 0;
   }
 
   /** Every send asks, so the tags are read only after a definition has changed. */
@@ -78,22 +73,6 @@ final class QueueSize {
     return maximum;
   }
 
-  /** How close it is to the nearest cap at which it would drop notifications. */
-  int capPercent() {
-    return capPercent;
-  }
-
-  /**
-   * Adds a message to the estimate.
-   *
-   * @param sharedBytes of a body that its topic stores
-   */
-  synchronized void added(int ownBytes, int sharedBytes) {
-    estimated++;
-    diskBytes += ROW_BYTES + ownBytes;
-    messageBytes += ownBytes + sharedBytes;
-  }
-
   synchronized void movedOut() {
     deadLetterRounds = BacklogLimits.REMEMBERED_ROUNDS;
   }
@@ -102,8 +81,8 @@ final class QueueSize {
     deadLetterRounds = Math.max(0, deadLetterRounds - 1);
   }
 
-  /** After an entry, once its messages were added. */
-  synchronized void update(QueueView view, QueueBytes exact, boolean isIndexInMemory) {
+  /** After an entry. */
+  synchronized void update(QueueView view, QueueBytes exact) {
     settings = view.settings();
     messages = view.visible() + view.inFlight() + view.delayed();
     this.exact = messages == 0 ? QueueBytes.NONE : exact;
@@ -118,18 +97,6 @@ final class QueueSize {
     }
     estimated = now;
     memoryBytes = view instanceof MessageQueue held ? held.heldBytes() : 0;
-    capPercent = isIndexInMemory ? percentOfCap(view) : 0;
-  }
-
-  private int percentOfCap(QueueView view) {
-    long delayed = isDelayed() ? 100L * view.delayed() / Limits.DELAYED_MESSAGES : 0;
-    long fifo =
-        settings.fifo()
-            ? Math.max(
-                100 * messages / Limits.FIFO_MESSAGES,
-                100L * view.rememberedSends() / Limits.REMEMBERED_SENDS)
-            : 0;
-    return (int) Math.max(delayed, fifo);
   }
 
   synchronized long unsampled() {
@@ -184,7 +151,6 @@ final class QueueSize {
         .setMessageBytes(Math.round(messageBytes) + exact.ownBytes() + exact.sharedBytes())
         .setDiskBytes(Math.round(diskBytes) + ROW_BYTES * exact.messages() + exact.ownBytes())
         .setMemoryBytes(memoryBytes)
-        .setNearCap(capPercent >= BacklogLimits.CAP_THROTTLE_PERCENT)
         .setDeadLetterQueue(redrive == null ? 0 : redrive.target().queue().whole().number());
   }
 }

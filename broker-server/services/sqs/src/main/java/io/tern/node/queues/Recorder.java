@@ -16,11 +16,6 @@ import java.util.function.Supplier;
 public interface Recorder {
   Recorder OFF = new Recorder() {};
 
-  /** Whether every node knows traces, so that a redriven message may store its origin. */
-  default boolean isAvailable() {
-    return false;
-  }
-
   default boolean records(QueueId queue) {
     return false;
   }

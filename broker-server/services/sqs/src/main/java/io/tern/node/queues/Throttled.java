@@ -21,9 +21,7 @@ public record Throttled(String account, String name, Reason reason) {
     MEMORY("it is among the largest, and the memory of a node is nearly full"),
     DEAD_LETTERS("it fills a dead-letter queue that is among the largest, and space is short"),
     QUEUE_MAXIMUM("it has reached its maximum size"),
-    ACCOUNT_MAXIMUM("its account has reached its maximum size"),
-    /** Only for publishes. A send is refused by the cap itself, and so cannot be lost. */
-    CAP("it is close to its limit of delayed or FIFO messages");
+    ACCOUNT_MAXIMUM("its account has reached its maximum size");
 
     private final String text;
 

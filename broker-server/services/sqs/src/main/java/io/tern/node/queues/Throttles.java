@@ -52,7 +52,6 @@ final class Throttles {
             .collect(Collectors.toSet());
     add(all, each -> fullAccounts.contains(each.getAccount()), Reason.ACCOUNT_MAXIMUM);
     add(totals(all.stream(), Backlog::getId), MaximumSize::isReached, Reason.QUEUE_MAXIMUM);
-    add(all, Backlog::getNearCap, Reason.CAP);
   }
 
   private static <K> Collection<Backlog> totals(Stream<Backlog> parts, Function<Backlog, K> key) {
@@ -97,7 +96,6 @@ final class Throttles {
 
   Optional<Throttled> ofSendsTo(QueueDefinition queue) {
     return find(queue.queue().number())
-        .filter(found -> found.reason() != Reason.CAP)
         .or(() -> ofAccount(queue.name().account(), "queue " + queue.name().name()));
   }
 

@@ -8,7 +8,6 @@ import io.tern.node.api.QueueDirectory;
 import io.tern.node.queues.PeekCodec;
 import io.tern.node.queues.PeekedMessages;
 import io.tern.node.queues.QueueRouter;
-import io.tern.node.raft.RaftFailure;
 import io.tern.node.service.TargetRedrive;
 import io.tern.proto.console.BrowseMessagesRequest;
 import io.tern.proto.console.BrowseMessagesResult;
@@ -16,7 +15,6 @@ import io.tern.proto.messaging.PeekedMessage;
 import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;
 import io.tern.protocols.TernException;
-import io.tern.state.FeatureLevel;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.BrowseLimits;
@@ -77,30 +75,7 @@ final class BrowseApi {
     Ranges.check("Part", part, 0, queue.parts() - 1, Ranges.BETWEEN);
     CompletableFuture<BrowseAnswer> asked = queues.browse(queue.part(part), call);
     var _ = caller.gone().thenRun(() -> asked.cancel(false));
-    return caller
-        .bringHome(asked)
-        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(failure)))
-        .thenApply(BrowseApi::unlessBusy);
-  }
-
-  /** A leader of an older version refuses as if he had too much to do. */
-  private Throwable explained(Throwable failure) {
-    return !isUpgraded()
-            && RaftFailure.causeOf(failure) instanceof RaftFailure told
-            && told.kind() == RaftFailure.Kind.UNAVAILABLE
-        ? notUpgraded()
-        : failure;
-  }
-
-  boolean isUpgraded() {
-    return FeatureLevel.TAKE_OUT.in(directory.mirror().cluster().logic());
-  }
-
-  static TernException notUpgraded() {
-    return new TernException(
-        ErrorCode.SERVICE_UNAVAILABLE,
-        "A node runs an older version that cannot browse, move or delete individual"
-            + " messages: finish the upgrade first.");
+    return caller.bringHome(asked).thenApply(BrowseApi::unlessBusy);
   }
 
   private static BrowseAnswer unlessBusy(BrowseAnswer answer) {

@@ -105,13 +105,14 @@ final class QueueApi {
         name,
         existing.map(QueueDefinition::attributes).orElseGet(TreeMap::new),
         attributes);
-    return regions
-        .withRegion(caller, attributes)
-        .thenCompose(placed ->
-            catalogue.run(
-                caller,
-                new Command.CreateQueue(
-                    name, placed, new TreeMap<>(request.getTagsMap()), ruleMillis)))
+    return catalogue
+        .run(
+            caller,
+            new Command.CreateQueue(
+                name,
+                regions.withRegion(caller, attributes),
+                new TreeMap<>(request.getTagsMap()),
+                ruleMillis))
         .thenApply(done ->
             CreateQueueResult.newBuilder().setQueueUrl(directory.url(caller, name)).build());
   }

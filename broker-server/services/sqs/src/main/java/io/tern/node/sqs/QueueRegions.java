@@ -9,9 +9,6 @@ import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.QueueAttributes;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Gives a new queue the region of its creator; {@link QueueDirectory} then hides it from other
@@ -19,17 +16,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * region can purge or delete it.
  */
 final class QueueRegions {
-  /** How long a new cluster may take to reach its feature level, and how often that is checked. */
-  private static final long LEVEL_MILLIS = 5_000;
-
-  private static final long LOOK_MILLIS = 20;
 
   private final QueueDirectory directory;
   private final boolean isRelaxed;
-  private final AtomicBoolean isWaiting = new AtomicBoolean();
-
-  /** A cluster that lacks a node may stay without a level, so callers wait only once. */
-  private final CompletableFuture<Void> levelAwaited = new CompletableFuture<>();
 
   QueueRegions(QueueDirectory directory, boolean isRelaxed) {
     this.directory = directory;
@@ -37,35 +26,15 @@ final class QueueRegions {
   }
 
   /** The attributes for the command that creates a queue. */
-  CompletableFuture<SortedMap<String, String>> withRegion(
-      Caller caller, SortedMap<String, String> attributes) {
+  SortedMap<String, String> withRegion(Caller caller, SortedMap<String, String> attributes) {
     boolean namesRegion = caller.identity().namesRegion();
-    if (isRelaxed && !namesRegion) {
-      return CompletableFuture.completedFuture(attributes);
+    if ((isRelaxed && !namesRegion)
+        || !FeatureLevel.SAFE_DEFAULTS.in(directory.mirror().cluster().logic())) {
+      return attributes;
     }
-    if (!isWaiting.getAndSet(true)) {
-      awaitLevel(LEVEL_MILLIS);
-    }
-    return caller
-        .bringHome(levelAwaited)
-        .thenApply(_ -> {
-          SortedMap<String, String> placed = new TreeMap<>(attributes);
-          if (FeatureLevel.SAFE_DEFAULTS.in(directory.mirror().cluster().logic())) {
-            placed.put(
-                QueueAttributes.REGION,
-                namesRegion ? caller.region() : QueueAttributes.ALL_REGIONS);
-          }
-          return placed;
-        });
-  }
-
-  private void awaitLevel(long leftMillis) {
-    if (leftMillis <= 0 || directory.mirror().cluster().logic() > 0) {
-      levelAwaited.complete(null);
-    } else {
-      CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS)
-          .execute(() -> awaitLevel(leftMillis - LOOK_MILLIS));
-    }
+    SortedMap<String, String> placed = new TreeMap<>(attributes);
+    placed.put(QueueAttributes.REGION, namesRegion ? caller.region() : QueueAttributes.ALL_REGIONS);
+    return placed;
   }
 
   /** Returns the queue if the caller's region may purge and delete it. */

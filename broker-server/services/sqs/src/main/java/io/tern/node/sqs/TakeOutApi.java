@@ -108,9 +108,6 @@ final class TakeOutApi {
     return directory
         .fresh(caller, name)
         .thenCompose(queue -> {
-          if (!browsing.isUpgraded()) {
-            throw BrowseApi.notUpgraded();
-          }
           QueueDefinition destination = destination(caller, queue, request.getTo());
           return new Choice(caller, request, queue, destination).takeOut();
         });
@@ -337,15 +334,12 @@ final class TakeOutApi {
       }
     }
 
-    /** A leader of an older version names no subscription, and its relay would lose the message. */
     private void chooseForSubscription(long id, long number, String group) {
       CatalogueMirror mirror = directory.mirror();
       SubscriptionDefinition subscription = subscriptions.get(id);
       TopicDefinition topic =
           subscription == null ? null : mirror.topics().find(subscription.topic()).orElse(null);
-      if (!FeatureLevel.SUBSCRIPTION_REDRIVE.in(mirror.cluster().logic())) {
-        skipped.put(number, NO_SOURCE + ", and redrive to a subscription needs all nodes upgraded");
-      } else if (id == 0) {
+      if (id == 0) {
         skipped.put(number, NO_SOURCE);
       } else if (subscription == null
           || topic == null

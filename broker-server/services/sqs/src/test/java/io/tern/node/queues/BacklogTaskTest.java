@@ -5,24 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.partition.AdmissionControl;
 import io.tern.node.partition.LeaderTerm;
+import io.tern.proto.backlog.Backlog;
 import io.tern.proto.backlog.BacklogReport;
 import io.tern.proto.backlog.Headroom;
 import io.tern.state.Bytes;
-import io.tern.state.Change;
 import io.tern.state.Command;
+import io.tern.state.FeatureLevel;
 import io.tern.state.MessageId;
-import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
-import io.tern.state.QueueName;
 import io.tern.state.Reply;
 import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand;
 import io.tern.state.TopicId;
-import io.tern.state.crossing.OutboxEntry;
-import io.tern.state.crossing.TopicCrossing;
-import io.tern.state.limits.Limits;
-import io.tern.state.limits.QueueSettings;
-import io.tern.state.partition.PartitionMachine;
 import io.tern.state.topic.FanOutTarget;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -44,6 +38,7 @@ class BacklogTaskTest {
   void aSizeSurvivesAChangeOfLeaderAndCountsWhenMostDisksAreShort(@TempDir Path folder) {
     try (LedPartition led = new LedPartition(folder, _ -> this::join)) {
       led.lead();
+      led.execute(new Command.AdvanceLogic(FeatureLevel.newest()));
       var _ = led.install(1, false, null);
       QueueId other = led.install(2, false, null).queue();
       IntStream.range(0, 50).forEach(_ -> led.execute(send(ORDERS, "", 100_000)));
@@ -64,26 +59,26 @@ class BacklogTaskTest {
       assertThat(round(led, low, low, low).getBacklogsList()).isEmpty();
       led.term().admission().is(AdmissionControl.State.MEMORY_FULL);
       assertThat(led.execute(send(ORDERS, "", 1))).isInstanceOf(Reply.MessageAccepted.class);
-      assertThat(led.execute(send(ORDERS, "group", 1))).isEqualTo(AdmissionControl.MEMORY_REFUSAL);
+      assertThat(led.execute(send(ORDERS, "group", 1))).isInstanceOf(Reply.MessageAccepted.class);
     }
   }
 
   @Test
-  void notificationsAreHeldBackBeforeACapCouldDropThem() {
-    PartitionMachine machine = PartitionMachine.empty();
-    machine.evolve(
-        new Change.QueueInstalled(
-            ORDERS,
-            1,
-            new QueueSettings(
-                new QueueName("111111111111", "secret"),
-                30_000,
-                900_000,
-                86_400_000,
-                false,
-                null)));
-    PartitionBacklogs backlogs = new PartitionBacklogs(LedPartition.PARTITION, mirror);
-    BacklogTask task = new BacklogTask(backlogs, mirror, () -> throttles);
+  void aRefusedPublishDoesNotNameTheQueueOfAnotherAccount() {
+    throttles =
+        ThrottlesTest.of(
+            BacklogReport.newBuilder()
+                .addBacklogs(
+                    Backlog.newBuilder()
+                        .setId(ORDERS.number())
+                        .setAccount("111111111111")
+                        .setName("queue secret")
+                        .setMessages(1)
+                        .setMaxMessages(1))
+                .build());
+    BacklogTask task =
+        new BacklogTask(
+            new PartitionBacklogs(LedPartition.PARTITION, mirror), mirror, () -> throttles);
     TopicId topic = new TopicId(2);
     List<FanOutTarget> targets =
         List.of(
@@ -91,27 +86,9 @@ class BacklogTaskTest {
                 new SubscriptionId(3), "sqs", true, ORDERS, LedPartition.PARTITION, null, null));
     Command publish =
         new TopicCommand.Publish(topic, new MessageId(1, 1), "", null, Bytes.EMPTY, 1, targets);
-    Command carried =
-        new Command.AcceptDeliveries(
-            new PartitionId(2),
-            0,
-            List.of(
-                new OutboxEntry(
-                    1,
-                    new TopicCrossing.CarriedFanOut(
-                        new TopicCrossing.FanOut(topic, 1, 0, "", targets), Bytes.EMPTY))));
-    long number = 0;
-    for (int percent : List.of(79, 80, 95)) {
-      while (number < Limits.DELAYED_MESSAGES / 100L * percent) {
-        machine.evolve(new Change.MessageStored(ORDERS, ++number, 900_000, 0, 0, "", Bytes.EMPTY));
-      }
-      machine.takeChangedGauges().forEach(backlogs::gaugeChanged);
-      backlogs.applied(List.of(), machine);
-      assertThat(task.throttle(publish, false) != null).isEqualTo(percent >= 80);
-      assertThat(task.throttle(carried, false) != null).isEqualTo(percent >= 95);
-      assertThat(task.throttle(send(ORDERS, "", 1), false)).isNull();
-    }
-    assertThat(String.valueOf(task.throttle(publish, true)))
+
+    assertThat(task.throttle(publish, true)).isNull();
+    assertThat(String.valueOf(task.throttle(publish, false)))
         .contains("a subscriber")
         .doesNotContain("secret");
   }

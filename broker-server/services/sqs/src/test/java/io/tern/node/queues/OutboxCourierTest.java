@@ -70,7 +70,7 @@ class OutboxCourierTest {
     relay.add(
         new ParkedPayload(
             (_, number) -> Optional.ofNullable(rows.get(number)),
-            new CarriedContent(LedPartition::plain, new Keyring(), Recorder.OFF),
+            new CarriedContent(LedPartition::plain, new Keyring()),
             new DeadLetterWaits()));
   }
 
@@ -158,7 +158,10 @@ class OutboxCourierTest {
     awaitTaken(2);
 
     MessageContent redriven = parse(moved(0).content());
-    assertThat(redriven.toBuilder().setIdHigh(1).setIdLow(2).build()).isEqualTo(before);
+    assertThat(redriven.toBuilder().setIdHigh(1).setIdLow(2).clearOrigin().build())
+        .isEqualTo(before);
+    assertThat(redriven.getOrigin().getFormerIdsList())
+        .containsExactly("00000000-0000-0001-0000-000000000002");
     assertThat(redriven.getIdHigh()).isNotEqualTo(1);
     assertThat(parse(moved(1).content())).isEqualTo(before);
   }

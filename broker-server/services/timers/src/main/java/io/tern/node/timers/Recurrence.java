@@ -1,7 +1,6 @@
 package io.tern.node.timers;
 
 import io.tern.node.timerstore.TimerLimits;
-import io.tern.state.FeatureLevel;
 import java.text.ParseException;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
@@ -29,13 +28,6 @@ public sealed interface Recurrence {
 
   /** The first occurrence that is later than a time, given any earlier occurrence. */
   OptionalLong next(long occurrenceMillis, long afterMillis);
-
-  /** The level from which all nodes can read a valid expression. */
-  static FeatureLevel levelOf(String expression) {
-    return expression.matches("cron\\((\\S*/60|\\S+ \\S*/24).*")
-        ? FeatureLevel.DELIVERY_SHARES
-        : FeatureLevel.TIMERS;
-  }
 
   /** Empty if the expression is not valid. */
   static Optional<Recurrence> parse(String expression, ZoneId zone) {

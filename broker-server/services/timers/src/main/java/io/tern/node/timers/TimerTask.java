@@ -8,7 +8,6 @@ import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.node.partition.Reserve;
 import io.tern.node.raft.RaftFailure;
-import io.tern.node.service.LevelSender;
 import io.tern.node.timerstore.TimerKeys;
 import io.tern.node.timerstore.TimerLimits;
 import io.tern.node.timerstore.TimerMachine;
@@ -18,7 +17,6 @@ import io.tern.proto.timers.Usage;
 import io.tern.protocols.TernException;
 import io.tern.state.AppliedEntry;
 import io.tern.state.Bytes;
-import io.tern.state.FeatureLevel;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.limits.Limits;
@@ -287,11 +285,8 @@ final class TimerTask implements LeaderTask {
       clock.record(batch);
     }
     Reply reply =
-        new LevelSender(
-                FeatureLevel.TIMERS,
-                timers.node().mirror(),
-                (_, command) -> term.submit(command, share))
-            .send(term.partition(), TimerMachine.STORAGE.command(batch.toCommand()))
+        term.submit(TimerMachine.STORAGE.command(batch.toCommand()), share)
+            .copy()
             .orTimeout(Limits.CALL_MILLIS, TimeUnit.MILLISECONDS)
             .join();
     if (!TimerMachine.STORAGE.reply(reply, Replies::unexpected).getApplied()) {

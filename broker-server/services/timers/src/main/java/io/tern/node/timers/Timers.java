@@ -22,7 +22,6 @@ import io.tern.node.raft.RaftFailure;
 import io.tern.node.raft.SharedBarrier;
 import io.tern.node.service.AlertRule;
 import io.tern.node.service.DefinitionReader;
-import io.tern.node.service.LevelSender;
 import io.tern.node.service.MissingTargets;
 import io.tern.node.service.NodeContext;
 import io.tern.node.service.ResourceType;
@@ -37,7 +36,6 @@ import io.tern.proto.timers.TimerCommand;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
 import io.tern.state.Bytes;
-import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.limits.DeliveryLimits;
 import java.util.HashMap;
@@ -136,10 +134,7 @@ public final class Timers implements Service, LeaderComponent {
    */
   public CompletableFuture<Boolean> append(
       PartitionId partition, List<NewDelivery> deliveries, boolean isForAlarm) {
-    return new LevelSender(
-            FeatureLevel.TIMERS,
-            node.mirror(),
-            isForAlarm ? Reserve.NOTIFICATIONS.through(node.router()) : node.router())
+    return (isForAlarm ? Reserve.NOTIFICATIONS.through(node.router()) : node.router())
         .send(
             partition,
             TimerMachine.STORAGE.command(

@@ -89,7 +89,7 @@ public final class TimerMachine
         || command.getDeliveriesList().stream()
             .noneMatch(each -> {
               Usage own = usage(each.getOwner());
-              if (FeatureLevel.DELIVERY_SHARES.in(context.logic())) {
+              if (context.rules().hasShrinkingDeliveryShares()) {
                 return !hasRoom(each.getOwner());
               }
               return TimerLimits.isFilled(own, 4)

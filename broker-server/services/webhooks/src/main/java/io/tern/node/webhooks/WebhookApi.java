@@ -138,7 +138,7 @@ record WebhookApi(
       Caller caller, UpdateWebhookRequest request) {
     requireOwn(caller, request.getSettings());
     WebhookName name = new WebhookName(caller.account(), request.getName());
-    return directory.replace(
+    return directory.decide(
         caller,
         () -> {
           Stored<WebhookDefinition> current = directory.existing(name);

@@ -2,12 +2,9 @@ package io.tern.node.webhooks;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.CatalogueEdits.Edit;
-import io.tern.node.api.Replies;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.service.Definitions;
 import io.tern.node.service.NodeContext;
-import io.tern.state.FeatureLevel;
-import io.tern.state.Rejections;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ServiceDefinitions;
 import io.tern.state.limits.Limits;
@@ -22,7 +19,6 @@ final class WebhookDirectory extends Definitions<WebhookDefinition> {
         node,
         new Storage(
             ServiceDefinitions.prefix(WebhookService.NUMBER),
-            FeatureLevel.WEBHOOKS,
             "this webhook",
             new Quota(
                 WebhookLimits.WEBHOOKS,
@@ -46,10 +42,6 @@ final class WebhookDirectory extends Definitions<WebhookDefinition> {
   }
 
   void requireTarget(WebhookDefinition webhook) {
-    if (webhook.target() instanceof Target.Bus
-        && !FeatureLevel.TIMERS.in(mirror.cluster().logic())) {
-      throw Replies.unexpected(Rejections.belowLevel(FeatureLevel.TIMERS));
-    }
     if (!hasTarget(webhook)) {
       throw webhook.target().missing();
     }

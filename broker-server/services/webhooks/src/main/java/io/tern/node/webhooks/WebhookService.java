@@ -14,9 +14,7 @@ import io.tern.proto.webhooks.WebhooksGrpc;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
-import io.tern.state.FeatureLevel;
 import java.util.List;
-import java.util.Map;
 
 /** Webhooks: their API, and the route that senders post to. They exist only in the catalogue. */
 public final class WebhookService implements Service {
@@ -40,11 +38,6 @@ public final class WebhookService implements Service {
   @Override
   public ServiceWire wire() {
     return wire;
-  }
-
-  @Override
-  public Map<Integer, FeatureLevel> definitionLevels() {
-    return Map.of(NUMBER, FeatureLevel.WEBHOOKS);
   }
 
   @Override

@@ -1,5 +1,7 @@
-package io.tern.disk;
+package io.tern.disk.migration;
 
+import io.tern.disk.CommonCodec;
+import io.tern.disk.RowCodec;
 import io.tern.proto.rows.AttemptsChunk;
 import io.tern.proto.rows.DelayedChunk;
 import io.tern.proto.rows.ReadyChunk;
@@ -11,22 +13,8 @@ import io.tern.state.queue.QueueImage.SentMark;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/**
- * Pieces of a queue's lists, column by column and as differences. Groups and touched messages have
- * their own: {@link GroupChunks}, {@link TouchedChunks}. Used by {@link IndexImage} and {@link
- * ImageReader}.
- */
+/** Decodes the chunks of a queue's simpler lists, which hold columns of differences. */
 final class ImageChunks {
-
-  static byte[] ready(List<MessageRange> ranges) {
-    ReadyChunk.Builder chunk = ReadyChunk.newBuilder();
-    long first = 0;
-    for (MessageRange range : ranges) {
-      chunk.addFirstDelta(range.first() - first).addMore(range.last() - range.first());
-      first = range.first();
-    }
-    return chunk.build().toByteArray();
-  }
 
   static void ready(ByteBuffer bytes, List<MessageRange> into) {
     ReadyChunk chunk = RowCodec.parse(ReadyChunk.parser(), bytes, "ready chunk");
@@ -35,18 +23,6 @@ final class ImageChunks {
       first += chunk.getFirstDelta(i);
       into.add(new MessageRange(first, first + chunk.getMore(i)));
     }
-  }
-
-  static byte[] sentMarks(List<SentMark> marks) {
-    SentMarksChunk.Builder chunk = SentMarksChunk.newBuilder();
-    SentMark before = new SentMark(0, 0);
-    for (SentMark mark : marks) {
-      chunk
-          .addNumberDelta(mark.number() - before.number())
-          .addRetentionDelta(mark.retentionMillis() - before.retentionMillis());
-      before = mark;
-    }
-    return chunk.build().toByteArray();
   }
 
   static void sentMarks(ByteBuffer bytes, List<SentMark> into) {
@@ -62,18 +38,6 @@ final class ImageChunks {
     }
   }
 
-  static byte[] delayed(List<DelayedMessage> messages) {
-    DelayedChunk.Builder chunk = DelayedChunk.newBuilder();
-    DelayedMessage before = new DelayedMessage(0, 0);
-    for (DelayedMessage message : messages) {
-      chunk
-          .addNumberDelta(message.number() - before.number())
-          .addSentAtDelta(message.sentAtMillis() - before.sentAtMillis());
-      before = message;
-    }
-    return chunk.build().toByteArray();
-  }
-
   static void delayed(ByteBuffer bytes, List<DelayedMessage> into) {
     DelayedChunk chunk = RowCodec.parse(DelayedChunk.parser(), bytes, "delayed chunk");
     DelayedMessage before = new DelayedMessage(0, 0);
@@ -85,19 +49,6 @@ final class ImageChunks {
       into.add(message);
       before = message;
     }
-  }
-
-  static byte[] attempts(List<Attempt> attempts) {
-    AttemptsChunk.Builder chunk = AttemptsChunk.newBuilder();
-    for (Attempt attempt : attempts) {
-      chunk.addAttempts(
-          io.tern.proto.rows.Attempt.newBuilder()
-              .setAttemptId(attempt.attemptId())
-              .setAtMillis(attempt.atMillis())
-              .setUntilMillis(attempt.untilMillis())
-              .addAllDeliveries(CommonCodec.deliveries(attempt.deliveries())));
-    }
-    return chunk.build().toByteArray();
   }
 
   static void attempts(ByteBuffer bytes, List<Attempt> into) {

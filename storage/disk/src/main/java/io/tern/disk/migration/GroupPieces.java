@@ -1,8 +1,9 @@
-package io.tern.disk;
+package io.tern.disk.migration;
 
+import io.tern.disk.RowCodec;
+import io.tern.disk.RowPages;
 import io.tern.proto.rows.GroupsChunk;
 import io.tern.state.QueueId;
-import io.tern.state.queue.Numbers;
 import io.tern.state.queue.QueueImage.GroupImage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -13,8 +14,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads back what {@link GroupChunks} wrote, chunk by chunk: a group that goes on in the next chunk
- * comes in several pieces, one after the other. Used by {@link QueueImageReader}.
+ * Reads a queue's groups chunk by chunk. A group that continues in the next chunk comes in several
+ * pieces.
  */
 final class GroupPieces implements Iterator<GroupImage> {
   private final QueueId queue;
@@ -51,8 +52,8 @@ final class GroupPieces implements Iterator<GroupImage> {
       byte[] chunk = chunks.apply(nextChunk++);
       if (chunk == null) {
         ended = true;
-        ImageReader.requireCount("groups of " + queue, promisedGroups, groups);
-        ImageReader.requireCount("grouped messages of " + queue, promisedMessages, messages);
+        RowPages.requireCount("groups of " + queue, promisedGroups, groups);
+        RowPages.requireCount("grouped messages of " + queue, promisedMessages, messages);
       } else {
         pieces = read(chunk);
         place = 0;
@@ -73,20 +74,19 @@ final class GroupPieces implements Iterator<GroupImage> {
     GroupsChunk chunk =
         RowCodec.parse(GroupsChunk.parser(), ByteBuffer.wrap(bytes), "groups chunk");
     List<GroupImage> read = new ArrayList<>(chunk.getNameCount());
-    Numbers.Growing numbers = new Numbers.Growing();
     int next = 0;
     long before = 0;
     for (int i = 0; i < chunk.getNameCount(); i++) {
       String name = chunk.getName(i);
       groups += name.equals(lastName) ? 0 : 1;
       lastName = name;
+      List<Long> numbers = new ArrayList<>();
       for (int end = next + chunk.getNumbers(i); next < end; next++) {
         before += chunk.getNumberDelta(next);
         numbers.add(before);
         messages++;
       }
-      read.add(
-          new GroupImage(name, numbers.toNumbers(), chunk.getUsedMillis(i), chunk.getUsedSlice(i)));
+      read.add(new GroupImage(name, numbers, chunk.getUsedMillis(i), chunk.getUsedSlice(i)));
     }
     return read;
   }
