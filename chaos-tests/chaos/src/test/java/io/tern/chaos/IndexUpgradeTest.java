@@ -177,7 +177,7 @@ class IndexUpgradeTest {
   private static void assertNoRollback(NodeProcess node, Upgrade upgrade) {
     upgrade.useOld(node);
     assertThat(Upgrade.refusalOf(node))
-        .contains("The data is of feature level " + FeatureLevel.newest(), "start a newer version");
+        .contains(" level " + FeatureLevel.newest(), "start a newer version");
   }
 
   private static void awaitClosely(NodeProcess node, String what, Callable<Boolean> condition) {

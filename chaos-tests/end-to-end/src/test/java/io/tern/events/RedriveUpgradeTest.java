@@ -8,6 +8,7 @@ import io.tern.chaos.ClusterSpec;
 import io.tern.chaos.NodeProcess;
 import io.tern.chaos.TernCluster;
 import io.tern.chaos.Upgrade;
+import io.tern.chaos.container.Shell;
 import io.tern.commandline.Tern;
 import io.tern.setup.Release;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
@@ -36,7 +38,7 @@ class RedriveUpgradeTest {
     Upgrade upgrade = new Upgrade(Release.FOURTH);
     try (TernCluster cluster = upgrade.startOld(SPEC)) {
       run(cluster, "queue create letters");
-      run(cluster, RULE + "queue:typo");
+      runWithOldCommand(cluster, RULE + "queue:typo");
       run(cluster, "bus send default {} --source=till --type=Before");
       run(
           cluster,
@@ -102,6 +104,19 @@ class RedriveUpgradeTest {
         .atMost(EventClients.WITHIN)
         .untilAsserted(
             () -> assertThat(run(cluster, "queue peek --output=json " + queue)).contains(texts));
+  }
+
+  /** The present command cannot give a rule its targets on a node of that release. */
+  private static void runWithOldCommand(TernCluster cluster, String words) {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var _ =
+        Shell.run(
+            EventClients.WITHIN,
+            Map.of("TERN_ENDPOINT", cluster.grpcTargets().getFirst()),
+            Stream.concat(
+                    Stream.of(java, "-jar", Release.FOURTH.jar().toString()),
+                    Stream.of(words.split(" ", -1)))
+                .toList());
   }
 
   @CanIgnoreReturnValue
