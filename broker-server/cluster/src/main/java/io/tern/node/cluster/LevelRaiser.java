@@ -16,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Raises the level of a new partition, or of old data, with the first commands of a term, so that
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusterLevel the catalogue's level as this node knows it
  */
 public record LevelRaiser(RegisterNode self, IntSupplier clusterLevel) implements LeaderComponent {
+  private static final Logger LOG = LoggerFactory.getLogger(LevelRaiser.class);
 
   @Override
   public void join(LeaderTerm term) {
@@ -45,6 +48,12 @@ public record LevelRaiser(RegisterNode self, IntSupplier clusterLevel) implement
         return;
       }
       int level = FeatureLevel.newest();
+      if (machine.logic() > 0) {
+        LOG.info(
+            "feature level={}: the data is of level {}, and is upgraded without a way back",
+            level,
+            machine.logic());
+      }
       CommandBatcher log = term.batcher();
       for (NodeDefinition node : ((CatalogueMachine) machine).membership().nodes()) {
         var _ =

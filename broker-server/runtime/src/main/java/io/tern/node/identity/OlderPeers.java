@@ -17,8 +17,9 @@ public final class OlderPeers {
       "nodes of this version and of an earlier one can run together only from 0.4.0 on, at feature"
           + " level "
           + FeatureLevel.OLDEST_SERVED
-          + ". To upgrade this cluster, stop all nodes, and then start all of them with the new"
-          + " version";
+          + ". If the cluster runs 0.4.0, start the upgraded node with 0.4.0 again, run \"tern cluster finalize\","
+          + " and upgrade it when it is ready. Otherwise take a backup, because there is no"
+          + " rollback; then stop all nodes, and start all of them with the new version";
 
   private final CompletableFuture<Void> met = new CompletableFuture<>();
   private final CompletableFuture<Void> refused = new CompletableFuture<>();
