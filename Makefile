@@ -76,8 +76,9 @@ manifests: ## Writes the POM's version into the Helm chart, and rewrites deploy/
 
 ##@ Faults
 
+# The optimizing compiler of the workloads would take a tenth of two cores from the nodes.
 chaos: ## Random faults on nodes in containers: make chaos SEED=1 SEEDS=10 MINUTES=30
-	@$(JDK) chaos-tests/chaos.sh ChaosMain -Dchaos.seed=$(or $(SEED),1) -Dchaos.seeds=$(or $(SEEDS),10) -Dchaos.minutes=$(or $(MINUTES),600) $(ARGS)
+	@$(JDK) chaos-tests/chaos.sh ChaosMain -XX:TieredStopAtLevel=1 -Dchaos.seed=$(or $(SEED),1) -Dchaos.seeds=$(or $(SEEDS),10) -Dchaos.minutes=$(or $(MINUTES),600) $(ARGS)
 
 soak: ## Every service on three secured nodes, with backups and faults; charts what one node uses: make soak MINUTES=90
 	@$(JDK) chaos-tests/chaos.sh SoakMain -Xmx10g -Dchaos.seed=$(or $(SEED),1) -Dchaos.minutes=$(or $(MINUTES),90) $(ARGS)

@@ -55,6 +55,7 @@
     <kafka.version>4.4.0</kafka.version>
     <commons-logging.version>1.4.0</commons-logging.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <corretto.version>2.5.0</corretto.version>
     <event-ruler.version>2.1.0</event-ruler.version>
     <quartz.version>2.5.2</quartz.version>
     <joda-time.version>2.15.2</joda-time.version>

@@ -257,6 +257,17 @@ test("what is typed is what the SDK receives", async ({ t, page, open, tolerate 
   assert.equal(Attributes.ApproximateNumberOfMessagesDelayed, "1");
 });
 
+test("a queue that has moved shows its messages, and why it moved", async ({ t, page, open }) => {
+  const moved = await queue(t);
+  const { queue: before } = await api("GetSeries", { queueUrl: moved.QueueUrl });
+  await nodes[0].tern("queue", "place", moved.name, "--partition", before.partitions[0] === 1 ? "2" : "1");
+  await moved.send("in the new part");
+  await open(moved.tab);
+  await page.getByText("in the new part").waitFor();
+  await page.getByText("Pinned", { exact: true }).waitFor();
+  await page.getByText(/moved .*: placed by an operator/).waitFor();
+});
+
 test("a message that is sent again differs only in what was changed", async ({ t, page, open }) => {
   const fifo = await queue(t, { FifoQueue: "true", ContentBasedDeduplication: "true" });
   await fifo.send("one\r\ntea\r\n", {

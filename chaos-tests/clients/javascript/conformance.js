@@ -141,8 +141,9 @@ test("a batch reports the entry that failed", async () => {
 
 test("visibility set to zero brings the message back, a delay holds it", async () => {
   const QueueUrl = await newQueue("visibility");
-  await send(new sdk.SendMessageCommand({ QueueUrl, MessageBody: "m", DelaySeconds: 1 }));
+  await send(new sdk.SendMessageCommand({ QueueUrl, MessageBody: "late", DelaySeconds: 900 }));
   assert.deepEqual((await receive(QueueUrl, { WaitTimeSeconds: 0 })).Messages ?? [], []);
+  await send(new sdk.SendMessageCommand({ QueueUrl, MessageBody: "m", DelaySeconds: 1 }));
   const first = await receive(QueueUrl, { VisibilityTimeout: 600, WaitTimeSeconds: 10 });
   assert.equal(first.Messages.length, 1);
   assert.deepEqual((await receive(QueueUrl, { WaitTimeSeconds: 0 })).Messages ?? [], []);

@@ -157,8 +157,9 @@ class Cases:
 
     def case_visibility_and_delay(self):
         url = self.queue("visibility")
-        self.sqs.send_message(QueueUrl=url, MessageBody="m", DelaySeconds=1)
+        self.sqs.send_message(QueueUrl=url, MessageBody="late", DelaySeconds=900)
         equal(self.receive(url, WaitTimeSeconds=0), [])
+        self.sqs.send_message(QueueUrl=url, MessageBody="m", DelaySeconds=1)
         (message,) = self.receive(url, VisibilityTimeout=600, WaitTimeSeconds=10)
         equal(self.receive(url, WaitTimeSeconds=0), [])
         self.sqs.change_message_visibility(

@@ -244,7 +244,7 @@
   annotations:
     summary: >-
       Partition {{ $labels.partition }} is near its maximum throughput, mostly because of {{ $labels.resource }}.
-      Use batches, spread a standard queue, or divide the traffic.
+      Use batches, move a queue that Tern does not move by itself, or divide the traffic.
 - alert: TernLinkLoop
   expr: max by (remote, link) (tern_link_looping{NODES}) > 0
   labels: {severity: warning}

@@ -26,9 +26,9 @@ final class Libraries {
               // Metrics as protobuf; a node answers in text.
               + "|prometheus-metrics-exposition-formats)-\\d.*");
 
-  private static final Pattern NATIVE = Pattern.compile("\\.(so|jnilib|dylib|dll)$");
-  private static final String LINUX_X86 = "(linux64|x86_64)\\.so$";
-  private static final String LINUX_ARM = "aarch_?64\\.so$";
+  private static final Pattern NATIVE = Pattern.compile("\\.(so|jnilib|dylib|dll)$|^corretto/.+");
+  private static final String LINUX_X86 = "(linux64|x86_64)\\.so$|Linux-amd64";
+  private static final String LINUX_ARM = "aarch_?64\\.so$|Linux-aarch64";
   private static final String MACOS = "\\.(jnilib|dylib)$";
 
   private Libraries() {}

@@ -170,7 +170,7 @@ function SettingsDialog({ cluster, zones, may, onClose }) {
             type: "number",
             required: !0,
             min: Number(old.partitions),
-            hint: "You can only increase this number. New queues use the new partitions; existing queues do not move.",
+            hint: "You can only increase this number. Queues are then distributed evenly instead of packed, which costs more CPU.",
             ...field("partitions")
           }
         )

@@ -425,9 +425,9 @@ var SHAPES = {
   GetOverviewResult: { severity: ["WELL"], sentence: [""], conditions: [[], "Condition"], care: [[], "QueueFigures"], busiest: [[], "QueueFigures"], totals: [null, "Totals"], series: [null, "Series"], moves: [[], "RunningMove"], incomplete: [!1], problems: [[], "Place"], problemsTotal: [0], aboutFirstProblem: [!1], cause: [""] },
   GetClusterMapResult: { cluster: [null, "DescribeClusterResult"], nodes: [[], "NodeFigures"], encrypted: [!1], checks: [[], "ProductionCheck"] },
   ListQueueFiguresResult: { queues: [[], "QueueFigures"], matching: [0] },
-  GetSeriesResult: { queue: [null, "QueueFigures"], series: [null, "Series"], leaders: [[]], encrypted: [!1], clients: [[], "QueueClient"] },
+  GetSeriesResult: { queue: [null, "QueueFigures"], series: [null, "Series"], leaders: [[]], encrypted: [!1], clients: [[], "QueueClient"], pinned: [!1], movedMillis: [0], moveReason: [""] },
   ListDeniedRequestsResult: { requests: [[], "DeniedRequest"] },
-  BrowseMessagesResult: { messages: [[], "BrowsedMessage"], lookedAt: [0], total: [0], next: [0], parts: [0], incomplete: [!1] },
+  BrowseMessagesResult: { messages: [[], "BrowsedMessage"], lookedAt: [0], total: [0], next: [0], parts: [0], incomplete: [!1], activeParts: [[]] },
   TakeOutResult: { taken: [[]], skipped: [[], "SkippedMessage"] },
   ListTopicFiguresResult: { topics: [[], "TopicFigures"], matching: [0] },
   ListSubscriptionFiguresResult: { topic: [null, "TopicFigures"], subscriptions: [[], "SubscriptionFigures"], series: [null, "TopicSeries"], rows: [0], failures: [[], "RecipientFailure"], endpoint: [""] },
@@ -3335,9 +3335,11 @@ function About({ name, answer }) {
   return a3($, { children: [
     a3(Badge, { children: isFifo(name) ? "FIFO" : "Standard" }),
     answer?.queue?.takesDeadLetters && a3(Badge, { children: "Dead-letter queue" }),
+    answer?.pinned && a3(Badge, { children: "Pinned" }),
     a3("span", { class: "hint hide-narrow", children: [
       partitions.length === 1 && `partition ${partitions[0]}${leader ? `, leader ${leader}` : ""}`,
-      partitions.length > 1 && `spread over ${partitions.length} partitions`
+      partitions.length > 1 && `partitions ${partitions.join(", ")}`,
+      answer?.moveReason && `; moved ${ago(answer.movedMillis)}: ${answer.moveReason}`
     ] })
   ] });
 }
@@ -3531,7 +3533,7 @@ function columns(now, onAsk) {
       label: "Partition",
       kind: "number",
       hide: "medium",
-      cell: ({ partitions }) => a3("span", { class: "muted", title: partitions.join(", "), children: partitions.length > 1 ? `spread over ${partitions.length}` : partitions[0] })
+      cell: ({ partitions }) => a3("span", { class: "muted", title: partitions.join(", "), children: partitions.length > 1 ? `${partitions.length} partitions` : partitions[0] })
     },
     session.mode === "read-write" && {
       label: "Actions",

@@ -162,15 +162,20 @@ async function renew(question, page, signal) {
   let numbers = page.rows.filter((row) => row.state !== "GONE").map((row) => row.number), [shown, newer] = await Promise.all([
     numbers.length ? glance(question, { numbers }, signal) : void 0,
     page.manyNewer ? void 0 : glance(question, { beyond: page.newest, previewBytes: 1 }, signal)
-  ]), now = new Map(rowsOf(shown?.messages ?? []).map((row) => [row.number + row.message.MessageId, row]));
+  ]), now = new Map(rowsOf(shown?.messages ?? []).map((row) => [row.number + row.message.MessageId, row])), { total, activeParts } = shown ?? newer ?? page;
   return {
     ...page,
     ...newer && { newer: newer.messages.length, manyNewer: newer.next > 0 },
-    total: (shown ?? newer ?? page).total,
+    total,
+    activeParts,
     rows: page.rows.map((row) => now.get(row.number + row.message.MessageId) ?? { ...row, state: "GONE" })
   };
 }
-var isUnfinished = (page) => page.next > 0 && page.rows.length < PAGE_ROWS;
+async function filledPart(queueUrl2, parts, signal) {
+  for (let part of parts)
+    if ((await glance({ queueUrl: queueUrl2, part }, { numbers: [1] }, signal)).total) return part;
+}
+var otherParts = (page, part) => page?.activeParts.filter((each) => each !== part) ?? [], isUnfinished = (page) => page.next > 0 && page.rows.length < PAGE_ROWS;
 async function fill(question, from, signal, tell) {
   let page = from ?? await begin(question, signal), isSought = (row) => row.message.MessageId === question.contains;
   do
@@ -492,6 +497,8 @@ var STATES = [
 ], whole = (text = "") => /^\d{1,15}$/.test(text) ? Number(text) : 0, viewOf = (name, params) => ({
   name,
   part: whole(params.part),
+  /** The user chose the part, so it stays even if it is empty. */
+  stay: !!params.stay,
   search: params.q ?? "",
   state: STATES.find(([state]) => state === params.state)?.[0] ?? "",
   newestFirst: params.order === "newest",
@@ -605,11 +612,7 @@ function Tally({ view, scan, page }) {
   let total = Math.max(page.total, page.lookedAt), listed = page.rows.filter((row) => row.state !== "GONE").length, some = listed < page.total ? `${count(listed)} of ` : "";
   return a($, { children: [
     a("strong", { children: view.search || view.state ? `Searched ${count(page.lookedAt)} of ${count(total)}, found ${count(page.rows.length)}` : some + plural(page.total, "message") }),
-    page.parts > 1 && a("span", { class: "muted", children: [
-      "in this part (the queue has ",
-      page.parts,
-      " parts)"
-    ] }),
+    otherParts(page, view.part).length > 0 && a("span", { class: "muted", children: "in this part of the queue" }),
     isUnfinished(page) && !scan.loading && a(Button, { small: !0, onClick: scan.running ? scan.stop : scan.goOn, children: scan.running ? "Stop" : "Continue" }),
     !view.open && a("span", { class: "end muted hide-narrow", children: "Viewing does not receive messages or change their receive count." })
   ] });
@@ -618,7 +621,7 @@ function Nothing({ view, page, maySend }) {
   if (page.next || page.incomplete) return a(Empty, { icon: "search", title: "Nothing found so far" });
   if (view.from)
     return a(Empty, { icon: "message", title: "No more messages", actions: a(Button, { onClick: () => ask({}), children: "First page" }) });
-  let part = (view.part + 1) % page.parts, elsewhere = page.parts > 1 && a(Button, { onClick: () => ask({ part, message: 0 }), children: [
+  let others = otherParts(page, view.part).sort((one, other) => one - other), part = others.find((each) => each > view.part) ?? others[0], elsewhere = part !== void 0 && a(Button, { onClick: () => ask({ part, stay: !0, message: 0 }), children: [
     "View part ",
     part
   ] });
@@ -703,11 +706,16 @@ function Browser({
     newestFirst: view.newestFirst !== view.back,
     beyond: view.from
   }), page = scan.loading ? void 0 : scan.data;
-  return y(() => {
+  y(() => {
     if (!view.seek || !page || scan.running) return;
-    let elsewhere = page.rows.length === 0 && view.part + 1 < page.parts;
-    ask(elsewhere ? { part: view.part + 1, seek: !0 } : { message: page.rows[0]?.number }, "replace");
-  }, [view.seek, page, scan.running]), a("div", { class: classes("messages", view.open > 0 && "with-detail"), children: [
+    let later = page.rows.length ? [] : page.activeParts.filter((part) => part > view.part);
+    ask(later.length ? { part: Math.min(...later), seek: !0 } : { message: page.rows[0]?.number }, "replace");
+  }, [view.seek, page, scan.running]);
+  let others = page?.total === 0 && !view.stay && !view.seek && !view.open ? otherParts(page, view.part) : [];
+  return useLoad(others.length ? others.join() : void 0, async (signal) => {
+    let part = await filledPart(queueUrl(view.name), others, signal);
+    part !== void 0 && !signal.aborted && ask({ part }, "replace");
+  }), a("div", { class: classes("messages", view.open > 0 && "with-detail"), children: [
     a(Toolbar, { view, scan }),
     a("div", { class: "stack messages-list", children: a(Loaded, { poll: scan, children: (shown) => a(
       List,
@@ -735,7 +743,7 @@ function Browser({
   ] });
 }
 function Toolbar({ view, scan }) {
-  let { parts = 1, newer = 0, manyNewer, rows = [], next } = scan.data ?? {};
+  let { newer = 0, manyNewer, rows = [], next } = scan.data ?? {}, parts = [view.part, ...otherParts(scan.data, view.part)].sort((one, other) => one - other);
   function refresh() {
     let onThisPage = !view.newestFirst && !view.back && !next && rows.length + newer <= PAGE_ROWS;
     newer && !onThisPage && ask({ order: "newest" }), scan.refresh();
@@ -756,14 +764,14 @@ function Toolbar({ view, scan }) {
         onChange: (order) => ask({ order })
       }
     ),
-    parts > 1 && a(
+    parts.length > 1 && a(
       SelectField,
       {
         hideLabel: !0,
         label: "Part",
-        options: Array.from({ length: parts }, (_2, part) => [String(part), `Part ${part}`]),
+        options: parts.map((part) => [String(part), `Part ${part}`]),
         value: String(view.part),
-        onChange: (part) => ask({ part: Number(part), message: 0 })
+        onChange: (part) => ask({ part: Number(part), stay: !0, message: 0 })
       }
     ),
     a("span", { class: classes("end", newer > 0 && "messages-newer"), children: a(Button, { icon: "refresh", onClick: refresh, children: newer ? `${count(newer)}${manyNewer ? "+" : ""} newer` : "Refresh" }) })

@@ -11,6 +11,18 @@
     <main>Kcl3Worker</main>
     <shared>Workers</shared>
   </properties>
+  <!-- The Kinesis module does not resolve in the version of the SDK that this KCL names. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>bom</artifactId>
+        <version>2.59.7</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -158,7 +158,7 @@ export function SettingsDialog({ cluster, zones, may, onClose }: SettingsProps) 
           type="number"
           required
           min={Number(old.partitions)}
-          hint="You can only increase this number. New queues use the new partitions; existing queues do not move."
+          hint="You can only increase this number. Queues are then distributed evenly instead of packed, which costs more CPU."
           {...field("partitions")}
         />
       )}

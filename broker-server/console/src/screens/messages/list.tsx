@@ -6,7 +6,7 @@ import { publishedIn } from "../../decode";
 import { bytes, clock, count, moment, plural } from "../../format";
 import { Badge, Button, type Column, Count, Empty, Notice, Table, Text, Time } from "../../parts";
 import { hrefWith } from "../../route";
-import { isUnfinished, type Page, type Row, type Scan } from "./scan";
+import { isUnfinished, otherParts, type Page, type Row, type Scan } from "./scan";
 import { State } from "./state";
 import { Skipped, TakeOutButtons } from "./take-out";
 import { ask, type View } from "./view";
@@ -160,7 +160,7 @@ function Tally({ view, scan, page }: Shown) {
           ? `Searched ${count(page.lookedAt)} of ${count(total)}, found ${count(page.rows.length)}`
           : some + plural(page.total, "message")}
       </strong>
-      {page.parts > 1 && <span class="muted">in this part (the queue has {page.parts} parts)</span>}
+      {otherParts(page, view.part).length > 0 && <span class="muted">in this part of the queue</span>}
       {isUnfinished(page) && !scan.loading && (
         <Button small onClick={scan.running ? scan.stop : scan.goOn}>
           {scan.running ? "Stop" : "Continue"}
@@ -179,8 +179,11 @@ function Nothing({ view, page, maySend }: Shown & { maySend: boolean }) {
     return (
       <Empty icon="message" title="No more messages" actions={<Button onClick={() => ask({})}>First page</Button>} />
     );
-  const part = (view.part + 1) % page.parts;
-  const elsewhere = page.parts > 1 && <Button onClick={() => ask({ part, message: 0 })}>View part {part}</Button>;
+  const others = otherParts(page, view.part).sort((one, other) => one - other);
+  const part = others.find((each) => each > view.part) ?? others[0];
+  const elsewhere = part !== undefined && (
+    <Button onClick={() => ask({ part, stay: true, message: 0 })}>View part {part}</Button>
+  );
   if (view.search || view.state)
     return (
       <Empty

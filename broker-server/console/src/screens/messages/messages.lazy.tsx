@@ -14,11 +14,12 @@ import {
   SearchField,
   SelectField,
 } from "../../parts";
+import { useLoad } from "../../poll";
 import { useRoute } from "../../route";
 import { queueArn, queueUrl, session, useMay } from "../../session";
 import { Detail } from "./detail";
 import { List } from "./list";
-import { type Scan, useScan } from "./scan";
+import { filledPart, otherParts, type Scan, useScan } from "./scan";
 import { ask, STATES, type View, viewOf } from "./view";
 
 export function Messages({ name, figures }: { name: string; figures?: QueueFigures }) {
@@ -74,9 +75,15 @@ function Browser({
   const page = scan.loading ? undefined : scan.data;
   useEffect(() => {
     if (!view.seek || !page || scan.running) return;
-    const elsewhere = page.rows.length === 0 && view.part + 1 < page.parts;
-    ask(elsewhere ? { part: view.part + 1, seek: true } : { message: page.rows[0]?.number }, "replace");
+    const later = page.rows.length ? [] : page.activeParts.filter((part) => part > view.part);
+    ask(later.length ? { part: Math.min(...later), seek: true } : { message: page.rows[0]?.number }, "replace");
   }, [view.seek, page, scan.running]);
+  // The messages of a queue that has moved or is spread may all be in other parts.
+  const others = page?.total === 0 && !view.stay && !view.seek && !view.open ? otherParts(page, view.part) : [];
+  useLoad(others.length ? others.join() : undefined, async (signal) => {
+    const part = await filledPart(queueUrl(view.name), others, signal);
+    if (part !== undefined && !signal.aborted) ask({ part }, "replace");
+  });
   return (
     <div class={classes("messages", view.open > 0 && "with-detail")}>
       <Toolbar view={view} scan={scan} />
@@ -110,7 +117,8 @@ function Browser({
 }
 
 function Toolbar({ view, scan }: { view: View; scan: Scan }) {
-  const { parts = 1, newer = 0, manyNewer, rows = [], next } = scan.data ?? {};
+  const { newer = 0, manyNewer, rows = [], next } = scan.data ?? {};
+  const parts = [view.part, ...otherParts(scan.data, view.part)].sort((one, other) => one - other);
   function refresh() {
     const onThisPage = !view.newestFirst && !view.back && !next && rows.length + newer <= PAGE_ROWS;
     if (newer && !onThisPage) ask({ order: "newest" });
@@ -130,13 +138,13 @@ function Toolbar({ view, scan }: { view: View; scan: Scan }) {
         value={view.newestFirst ? "newest" : ""}
         onChange={(order) => ask({ order })}
       />
-      {parts > 1 && (
+      {parts.length > 1 && (
         <SelectField
           hideLabel
           label="Part"
-          options={Array.from({ length: parts }, (_, part) => [String(part), `Part ${part}`])}
+          options={parts.map((part) => [String(part), `Part ${part}`])}
           value={String(view.part)}
-          onChange={(part) => ask({ part: Number(part), message: 0 })}
+          onChange={(part) => ask({ part: Number(part), stay: true, message: 0 })}
         />
       )}
       <span class={classes("end", newer > 0 && "messages-newer")}>

@@ -37,7 +37,8 @@ export interface Page {
   rows: Row[];
   lookedAt: number;
   total: number;
-  parts: number;
+  /** The parts of the queue that may hold messages, those with the older ones first. */
+  activeParts: number[];
   /** Where the scan would go on; 0 at the end of the queue. */
   next: number;
   incomplete: boolean;
@@ -87,13 +88,26 @@ async function renew(question: Question, page: Page, signal: AbortSignal): Promi
     page.manyNewer ? undefined : glance(question, { beyond: page.newest, previewBytes: 1 }, signal),
   ]);
   const now = new Map(rowsOf(shown?.messages ?? []).map((row) => [row.number + row.message.MessageId, row]));
+  const { total, activeParts } = shown ?? newer ?? page;
   return {
     ...page,
     ...(newer && { newer: newer.messages.length, manyNewer: newer.next > 0 }),
-    total: (shown ?? newer ?? page).total,
+    total,
+    activeParts,
     rows: page.rows.map((row) => now.get(row.number + row.message.MessageId) ?? { ...row, state: "GONE" }),
   };
 }
+
+/** The first of these parts that holds a message. */
+export async function filledPart(queueUrl: string, parts: number[], signal: AbortSignal) {
+  for (const part of parts) {
+    if ((await glance({ queueUrl, part }, { numbers: [1] }, signal)).total) return part;
+  }
+  return undefined;
+}
+
+export const otherParts = (page: Page | undefined, part: number) =>
+  page?.activeParts.filter((each) => each !== part) ?? [];
 
 export const isUnfinished = (page: Page) => page.next > 0 && page.rows.length < PAGE_ROWS;
 

@@ -14,6 +14,8 @@ const whole = (text = "") => (/^\d{1,15}$/.test(text) ? Number(text) : 0);
 export const viewOf = (name: string, params: Route["params"]) => ({
   name,
   part: whole(params.part),
+  /** The user chose the part, so it stays even if it is empty. */
+  stay: !!params.stay,
   search: params.q ?? "",
   state: STATES.find(([state]) => state === params.state)?.[0] ?? ("" as const),
   newestFirst: params.order === "newest",

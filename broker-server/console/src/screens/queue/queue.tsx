@@ -1,5 +1,6 @@
 // One queue: its head with the acts, and four tabs.
 import type { GetSeriesResult } from "../../api";
+import { ago } from "../../format";
 import { Badge, Button, Card, CopyButton, Empty, Loaded, lazy, Menu, Page, Tabs } from "../../parts";
 import { usePoll } from "../../poll";
 import { queueHref, setParams, useRoute } from "../../route";
@@ -73,9 +74,11 @@ function About({ name, answer }: { name: string; answer?: GetSeriesResult }) {
     <>
       <Badge>{isFifo(name) ? "FIFO" : "Standard"}</Badge>
       {answer?.queue?.takesDeadLetters && <Badge>Dead-letter queue</Badge>}
+      {answer?.pinned && <Badge>Pinned</Badge>}
       <span class="hint hide-narrow">
         {partitions.length === 1 && `partition ${partitions[0]}${leader ? `, leader ${leader}` : ""}`}
-        {partitions.length > 1 && `spread over ${partitions.length} partitions`}
+        {partitions.length > 1 && `partitions ${partitions.join(", ")}`}
+        {answer?.moveReason && `; moved ${ago(answer.movedMillis)}: ${answer.moveReason}`}
       </span>
     </>
   );

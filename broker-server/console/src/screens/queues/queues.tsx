@@ -152,7 +152,7 @@ function columns(
       hide: "medium",
       cell: ({ partitions }) => (
         <span class="muted" title={partitions.join(", ")}>
-          {partitions.length > 1 ? `spread over ${partitions.length}` : partitions[0]}
+          {partitions.length > 1 ? `${partitions.length} partitions` : partitions[0]}
         </span>
       ),
     },

@@ -25,6 +25,9 @@ says 'moved 2 of 2'
 run tern-queue-delete-messages
 says 'deleted 1 of 1'
 run tern-queue-purge tern-queue-redrive tern-queue-update
+run tern-queue-place tern-queue-placement
+says 'placed by an operator'
+run tern-queue-pin tern-queue-unpin
 run tern-topic-create tern-topic-list tern-topic-describe tern-subscription-create tern-topic-publish
 run tern-subscription-list tern-subscription-describe
 says billing

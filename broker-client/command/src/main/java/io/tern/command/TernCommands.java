@@ -40,11 +40,14 @@ import io.tern.command.queue.DescribeQueue;
 import io.tern.command.queue.ListQueues;
 import io.tern.command.queue.MoveMessages;
 import io.tern.command.queue.PeekMessages;
+import io.tern.command.queue.PinQueue;
+import io.tern.command.queue.PlaceQueue;
 import io.tern.command.queue.PurgeQueue;
 import io.tern.command.queue.ReceiveMessages;
 import io.tern.command.queue.RedriveQueue;
 import io.tern.command.queue.SearchMessages;
 import io.tern.command.queue.SendMessages;
+import io.tern.command.queue.ShowPlacement;
 import io.tern.command.queue.SpreadQueue;
 import io.tern.command.queue.TransferMessages;
 import io.tern.command.queue.UpdateQueue;
@@ -199,6 +202,10 @@ public final class TernCommands {
             Branch.Leaf.of("delete-messages", () -> new DeleteMessages(console)),
             Branch.Leaf.of("purge", () -> new PurgeQueue(console)),
             Branch.Leaf.of("spread", () -> new SpreadQueue(console)),
+            Branch.Leaf.of("placement", () -> new ShowPlacement(console)),
+            Branch.Leaf.of("place", () -> new PlaceQueue(console)),
+            Branch.Leaf.of("pin", () -> new PinQueue.Pin(console)),
+            Branch.Leaf.of("unpin", () -> new PinQueue.Unpin(console)),
             Branch.Leaf.of("redrive", () -> new RedriveQueue(console)),
             Branch.Leaf.of("transfer", () -> new TransferMessages(console)),
             Branch.Leaf.of("delete", () -> new DeleteQueue(console))));

@@ -49,6 +49,7 @@ import io.tern.state.Command;
 import io.tern.state.FeatureLevel;
 import io.tern.state.MembershipCommand.RegisterNode;
 import io.tern.state.PartitionId;
+import io.tern.state.catalogue.PackedPartitions;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.DiskLimits;
@@ -171,7 +172,7 @@ final class NodeMembers {
   }
 
   private NodeStatus status() {
-    return new NodeStatus(quota.statuses(), capacity.last());
+    return new NodeStatus(quota.statuses(), capacity.last(), capacity.cores());
   }
 
   private static RegisterNode request(String peer, TernConfig config) {
@@ -343,6 +344,7 @@ final class NodeMembers {
         work::standing,
         leader,
         mirror::queuesIn,
+        () -> PackedPartitions.of(mirror.resource(PackedPartitions.KEY).orElse(null)),
         operations.backups()::status,
         logs.readers()::all,
         watchdog::isStalled);

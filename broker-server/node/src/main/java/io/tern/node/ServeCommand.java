@@ -144,7 +144,8 @@ final class ServeCommand implements Callable<Integer> {
       defaultValue = "0",
       description =
           "A fixed number of data partitions for a new cluster. With 0, a single node has 2, and a"
-              + " cluster at least 6 and one for each node.")
+              + " cluster at least 6 and one for each node. With a fixed number, queues are"
+              + " distributed evenly instead of packed into few partitions.")
   private int partitions;
 
   @CommandLine.Option(

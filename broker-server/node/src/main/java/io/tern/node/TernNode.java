@@ -347,7 +347,10 @@ public final class TernNode {
     List<LeaderComponent> all = new ArrayList<>();
     all.add(members.levelRaiser());
     all.add(services.gate());
-    all.add(new CatalogueComponent(() -> keys.founding(enrolment.dataPartitions())));
+    all.add(
+        new CatalogueComponent(
+            () -> keys.founding(enrolment.dataPartitions()),
+            config.lifecycle().choosesPartitions()));
     all.add(members::join);
     all.add(access::join);
     all.addAll(services.components());

@@ -2,7 +2,6 @@ package io.tern.protocols;
 
 import com.google.protobuf.ByteString;
 import io.tern.protocols.ShapePlan.Member;
-import java.nio.charset.StandardCharsets;
 
 /** Writes one document in CBOR. Maps and arrays have indefinite length. */
 public final class CborWriter extends DocumentWriter {
@@ -59,8 +58,7 @@ public final class CborWriter extends DocumentWriter {
   }
 
   @Override
-  void text(String value) {
-    byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
+  void text(byte[] utf8) {
     head(Cbor.TEXT, utf8.length);
     append(utf8);
   }

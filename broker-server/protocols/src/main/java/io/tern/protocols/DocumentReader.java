@@ -307,14 +307,20 @@ public abstract sealed class DocumentReader permits JsonScanner, CborReader {
     return BigDecimal.valueOf(Math.clamp(number, -Double.MAX_VALUE, Double.MAX_VALUE));
   }
 
-  static String utf8(byte[] source, int from, int length) {
+  /** The constructor of String is faster than a decoder, but replaces what is malformed. */
+  static String strictUtf8(byte[] source, int from, int length) throws CharacterCodingException {
     String text = new String(source, from, length, StandardCharsets.UTF_8);
-    if (text.indexOf('\ufffd') < 0) {
-      return text;
-    }
+    return text.indexOf('\ufffd') < 0
+        ? text
+        : StandardCharsets.UTF_8
+            .newDecoder()
+            .decode(ByteBuffer.wrap(source, from, length))
+            .toString();
+  }
+
+  static String utf8(byte[] source, int from, int length) {
     try {
-      ByteBuffer encoded = ByteBuffer.wrap(source, from, length);
-      return StandardCharsets.UTF_8.newDecoder().decode(encoded).toString();
+      return strictUtf8(source, from, length);
     } catch (CharacterCodingException e) {
       throw refused("The request body has a text that is not valid UTF-8.");
     }

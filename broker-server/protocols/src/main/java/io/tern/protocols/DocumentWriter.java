@@ -5,19 +5,15 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
 import io.tern.protocols.ShapePlan.Member;
 import io.tern.state.limits.ErrorCode;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one message straight into bytes. This class walks the message and holds the buffer; {@link
- * JsonWriter} and {@link CborWriter} spell the values.
+ * Writes one message straight into bytes. This class walks the message; {@link JsonWriter} and
+ * {@link CborWriter} spell the values.
  */
-public abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
-  static final int USUAL_BYTES = 512;
-
-  byte[] bytes;
-  public int size;
+public abstract sealed class DocumentWriter extends ByteOutput permits JsonWriter, CborWriter {
   private int depth;
   private @Nullable DeferredBlobs deferred;
 
@@ -26,7 +22,7 @@ public abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
   }
 
   DocumentWriter(int expectedBytes) {
-    bytes = new byte[expectedBytes];
+    super(expectedBytes);
   }
 
   public abstract void startObject();
@@ -44,7 +40,11 @@ public abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
 
   public abstract void key(String name);
 
-  abstract void text(String value);
+  final void text(String value) {
+    text(value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  abstract void text(byte[] utf8);
 
   abstract void integer(long value);
 
@@ -200,34 +200,8 @@ public abstract sealed class DocumentWriter permits JsonWriter, CborWriter {
     return toByteArray();
   }
 
-  public final byte[] toByteArray() {
-    return Arrays.copyOf(bytes, size);
-  }
-
   /** What has been written, without a copy. Nothing may be written afterwards. */
   public final WireBody toBody() {
     return new WireBody(bytes, deferred == null ? size : size + deferred.encodedBytes(), deferred);
-  }
-
-  final void append(byte b) {
-    reserve(1);
-    bytes[size++] = b;
-  }
-
-  final void append(byte[] source) {
-    append(source, 0, source.length);
-  }
-
-  final void append(byte[] source, int from, int to) {
-    reserve(to - from);
-    System.arraycopy(source, from, bytes, size, to - from);
-    size += to - from;
-  }
-
-  /** Makes room for this many more bytes. */
-  final void reserve(int more) {
-    if (bytes.length - size < more) {
-      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
-    }
   }
 }

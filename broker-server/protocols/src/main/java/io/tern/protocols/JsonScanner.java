@@ -3,11 +3,8 @@ package io.tern.protocols;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.tern.protocols.ShapePlan.Member;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -18,11 +15,6 @@ import java.util.regex.Pattern;
  * parser decodes that one character at a time; this one hands it to the JDK's vectorized decoder.
  */
 public final class JsonScanner extends DocumentReader {
-  private static final VarHandle LONGS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final long AFTER_QUOTES = 0x2323_2323_2323_2323L;
-  private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
-  private static final int SHORT_RUN_BYTES = 32;
   private static final Pattern NUMBER =
       Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?");
   private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
@@ -31,6 +23,9 @@ public final class JsonScanner extends DocumentReader {
 
   /** Some clients escape "/" or "+". After the first such blob the fast way is not tried again. */
   private boolean escapesBase64;
+
+  /** Holds a text while its escapes are resolved. */
+  private byte[] unescaped = {};
 
   public JsonScanner(byte[] bytes) {
     super(bytes);
@@ -125,46 +120,92 @@ public final class JsonScanner extends DocumentReader {
   @Override
   String text() {
     pass('"');
-    String plain = plainText();
-    if (bytes[at++] == '"') {
-      return plain;
-    }
-    StringBuilder text = new StringBuilder(plain.length() + bytesToClosingQuote()).append(plain);
-    do {
-      text.append(escaped());
-      // A text with JSON in it has many short runs of ASCII, which need no strings of their own.
-      int end = Math.min(bytes.length, at + SHORT_RUN_BYTES);
-      while (at < end && bytes[at] >= ' ' && bytes[at] != '"' && bytes[at] != '\\') {
-        text.append((char) bytes[at++]);
-      }
-      text.append(plainText());
-    } while (bytes[at++] != '"');
-    return text.toString();
-  }
-
-  /** Counts from just after a backslash. */
-  private int bytesToClosingQuote() {
-    int end = at + 1;
-    while (end < bytes.length && bytes[end] != '"') {
-      end += bytes[end] == '\\' ? 2 : 1;
-    }
-    return end - at;
-  }
-
-  /** Reads up to the next quote or backslash. */
-  private String plainText() {
     int start = at;
-    for (int i = start; i < bytes.length; i++) {
-      int b = bytes[i] & 0xff;
-      if (b == '"' || b == '\\') {
-        at = i;
-        return i == start ? "" : utf8(bytes, start, i - start);
-      }
-      if (b < ' ') {
+    at = ByteScan.nextControlOr(bytes, at, '"', '\\');
+    if (current() == '"') {
+      return utf8(bytes, start, at++ - start);
+    }
+    at = start;
+    return textWithEscapes();
+  }
+
+  private String textWithEscapes() {
+    if (unescaped.length == 0) {
+      // No later text can be longer.
+      unescaped = new byte[bytes.length - at];
+    }
+    StringBuilder before = new StringBuilder(0);
+    int size = 0;
+    while (true) {
+      size = copyWords(size);
+      int plain = ByteScan.nextControlOr(bytes, at, '"', '\\') - at;
+      System.arraycopy(bytes, at, unescaped, size, plain);
+      at += plain;
+      size += plain;
+      if (current() != '\\') {
         break;
       }
+      at++;
+      char next = escaped();
+      if (next < 0x80) {
+        unescaped[size++] = (byte) next;
+      } else if (!Character.isSurrogate(next)) {
+        size = encode(next, size);
+      } else {
+        // UTF-8 cannot hold a lone one, which the checks of messages must see.
+        before.append(utf8(unescaped, 0, size)).append(next);
+        size = 0;
+      }
     }
-    throw malformed();
+    if (current() != '"') {
+      throw malformed();
+    }
+    at++;
+    String last = utf8(unescaped, 0, size);
+    return before.isEmpty() ? last : before.append(last).toString();
+  }
+
+  /**
+   * Copies whole words while only quotes and backslashes are escaped, as in a text that is JSON
+   * itself. Returns the new size.
+   */
+  private int copyWords(int sizeBefore) {
+    int size = sizeBefore;
+    while (at < bytes.length - 2 * Long.BYTES) {
+      long word = ByteScan.word(bytes, at);
+      ByteScan.put(unescaped, size, word);
+      int step = Long.BYTES;
+      long marks = ByteScan.controls(word) | ByteScan.quotesAndBackslashes(word);
+      while (marks != 0) {
+        int mark = ByteScan.first(marks);
+        byte next = bytes[at + mark + 1];
+        if (bytes[at + mark] != '\\' || (next != '"' && next != '\\')) {
+          at += mark;
+          return size + mark;
+        }
+        ByteScan.put(unescaped, size-- + mark, ByteScan.word(bytes, at + mark + 1));
+        // The escaped character has the next mark, unless it begins the next word.
+        marks &= marks - 1;
+        marks &= marks - 1;
+        step = Math.max(step, mark + 2);
+      }
+      at += step;
+      size += step;
+    }
+    return size;
+  }
+
+  /** Writes the two or three bytes of a character, and returns the index after them. */
+  private int encode(char c, int index) {
+    int end = index;
+    if (c < 0x800) {
+      unescaped[end++] = (byte) (0xc0 | c >> 6);
+    } else {
+      unescaped[end++] = (byte) (0xe0 | c >> 12);
+      unescaped[end++] = (byte) (0x80 | (c >> 6 & 0x3f));
+    }
+    unescaped[end++] = (byte) (0x80 | (c & 0x3f));
+    return end;
   }
 
   private char escaped() {
@@ -192,7 +233,7 @@ public final class JsonScanner extends DocumentReader {
   @SuppressWarnings("ByteBufferBackingArray") // The decoder wraps a new array from its start.
   public ByteString blob() {
     int start = at + 1;
-    int end = escapesBase64 ? bytes.length : nextQuote(start);
+    int end = escapesBase64 ? bytes.length : ByteScan.quoteAfterBase64(bytes, start);
     if (end < bytes.length && (end - start) % 4 == 0) {
       try {
         ByteBuffer decoded = Base64.getDecoder().decode(ByteBuffer.wrap(bytes, start, end - start));
@@ -204,23 +245,6 @@ public final class JsonScanner extends DocumentReader {
     }
     escapesBase64 = true;
     return fromBase64(text());
-  }
-
-  /** Every character of base64 comes after the quote in ASCII, which is tested 32 at a time. */
-  private int nextQuote(int from) {
-    int i = from;
-    while (i <= bytes.length - 32
-        && ((below(i) | below(i + 8) | below(i + 16) | below(i + 24)) & HIGH_BITS) == 0) {
-      i += 32;
-    }
-    while (i < bytes.length && bytes[i] != '"') {
-      i++;
-    }
-    return i;
-  }
-
-  private long below(int index) {
-    return (long) LONGS.get(bytes, index) - AFTER_QUOTES;
   }
 
   @Override

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * costs more than writing them.
  */
 public final class JsonWriter extends DocumentWriter {
+  /** What a word of quotes becomes, and a word that is written beyond that. */
+  private static final int WORD_ROOM = 3 * Long.BYTES;
+
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
   private @Nullable Base64Blocks base64;
@@ -129,29 +132,40 @@ public final class JsonWriter extends DocumentWriter {
   }
 
   @Override
-  void text(String value) {
-    byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
+  void text(byte[] utf8) {
     reserve(utf8.length + 2);
     append((byte) '"');
-    int written = 0;
-    for (int i = nextEscaped(utf8, 0); i < utf8.length; i = nextEscaped(utf8, written)) {
-      append(utf8, written, i);
-      escape(utf8[i]);
-      written = i + 1;
+    for (int i = words(utf8, 0); i < utf8.length; i = words(utf8, i)) {
+      for (int end = Math.min(i + Long.BYTES, utf8.length); i < end; i++) {
+        byte b = utf8[i];
+        if ((b & 0xff) < ' ' || b == '"' || b == '\\') {
+          escape(b);
+        } else {
+          append(b);
+        }
+      }
     }
-    append(utf8, written, utf8.length);
     append((byte) '"');
   }
 
-  /** A loop of its own: one that calls nothing is unrolled. */
-  private static int nextEscaped(byte[] utf8, int from) {
-    for (int i = from; i < utf8.length; i++) {
-      int b = utf8[i] & 0xff;
-      if (b < 0x20 || b == '"' || b == '\\') {
-        return i;
+  /** Writes whole words until one has a control character, and returns where it has stopped. */
+  private int words(byte[] utf8, int from) {
+    int i = from;
+    for (; i <= utf8.length - Long.BYTES; i += Long.BYTES) {
+      long word = ByteScan.word(utf8, i);
+      if (ByteScan.controls(word) != 0) {
+        break;
       }
+      reserve(WORD_ROOM);
+      ByteScan.put(bytes, size, word);
+      for (long marks = ByteScan.quotesAndBackslashes(word); marks != 0; marks &= marks - 1) {
+        int mark = ByteScan.first(marks);
+        bytes[size++ + mark] = '\\';
+        ByteScan.put(bytes, size + mark, word >>> (mark * Byte.SIZE));
+      }
+      size += Long.BYTES;
     }
-    return utf8.length;
+    return i;
   }
 
   private void escape(byte b) {

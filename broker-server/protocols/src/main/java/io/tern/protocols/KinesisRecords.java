@@ -113,7 +113,7 @@ public final class KinesisRecords {
           RECORD_BYTES
               + out.bufferedSize(record.getData())
               + record.getSequenceNumber().length()
-              + 3L * record.getPartitionKey().length();
+              + 3L * record.getPartitionKeyBytes().size();
     }
     out.reserve(Math.toIntExact(bytes));
     out.startArray();
@@ -135,7 +135,10 @@ public final class KinesisRecords {
       out.key(members.get(2));
       out.blob(record.getData());
     }
-    text(out, members.get(3), record.hasPartitionKey(), record.getPartitionKey());
+    if (record.hasPartitionKey()) {
+      out.key(members.get(3));
+      out.text(record.getPartitionKeyBytes().toByteArray());
+    }
     text(out, members.get(4), record.hasEncryptionType(), record.getEncryptionType());
     out.endObject();
   }

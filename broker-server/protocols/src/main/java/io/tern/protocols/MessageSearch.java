@@ -60,12 +60,15 @@ public final class MessageSearch {
 
   /** Whether the message is one that is looked for; its id and its group count only as a whole. */
   public boolean finds(MessageContent message, String group) {
-    return text.isEmpty()
-        || isIn(message.getBody())
+    if (text.isEmpty()) {
+      return true;
+    }
+    String body = message.getBodyUtf8().toStringUtf8();
+    return isIn(body)
         || text.equals(group.toLowerCase(Locale.ROOT))
         || text.equals(new UUID(message.getIdHigh(), message.getIdLow()).toString())
         || message.getAttributesList().stream().anyMatch(this::isInAttribute)
-        || (!path.isEmpty() && isInDocument(message.getBody(), 0, 0));
+        || (!path.isEmpty() && isInDocument(body, 0, 0));
   }
 
   private boolean isIn(String other) {

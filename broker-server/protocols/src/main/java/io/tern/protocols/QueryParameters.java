@@ -2,15 +2,14 @@ package io.tern.protocols;
 
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * QueryReader}.
  */
 final class QueryParameters {
+  /** The value of each byte as a hexadecimal digit, or -1. */
+  private static final int[] DIGITS =
+      IntStream.range(0, 256).map(b -> Character.digit(b, 16)).toArray();
+
   private static final int INDEX_DIGITS = 9;
 
   private static final int SEGMENTS = Limits.REQUEST_PARAMETERS * Limits.REQUEST_DEPTH;
@@ -154,25 +157,19 @@ final class QueryParameters {
   }
 
   private static byte escaped(byte[] encoded, int percent, int to) {
-    if (percent + 2 < to) {
-      // Bytes of UTF-8 are negative here and no hexadecimal digits either.
-      int high = Character.digit((char) encoded[percent + 1], 16);
-      int low = Character.digit((char) encoded[percent + 2], 16);
-      if (high >= 0 && low >= 0) {
-        return (byte) (high << 4 | low);
-      }
+    int value =
+        percent + 2 < to
+            ? DIGITS[encoded[percent + 1] & 0xff] << 4 | DIGITS[encoded[percent + 2] & 0xff]
+            : -1;
+    if (value >= 0) {
+      return (byte) value;
     }
     throw malformed("A percent sign in the parameters is not followed by two hexadecimal digits.");
   }
 
   private static String utf8(byte[] bytes, int size) {
     try {
-      return StandardCharsets.UTF_8
-          .newDecoder()
-          .onMalformedInput(CodingErrorAction.REPORT)
-          .onUnmappableCharacter(CodingErrorAction.REPORT)
-          .decode(ByteBuffer.wrap(bytes, 0, size))
-          .toString();
+      return DocumentReader.strictUtf8(bytes, 0, size);
     } catch (CharacterCodingException e) {
       throw malformed("A parameter is not valid UTF-8.");
     }

@@ -6,19 +6,23 @@ import io.tern.protocols.ShapePlan.Member;
 import io.tern.state.limits.ApiError;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the XML documents that answer AWS Query requests. {@link AwsQuery} uses it. */
-final class QueryXml {
+final class QueryXml extends ByteOutput {
   private static final String DECLARATION = "<?xml version=\"1.0\"?>";
 
-  private final StringBuilder out = new StringBuilder(512);
+  private static final byte[] REPLACEMENT = utf8("\ufffd");
+
+  /** By byte; null for a byte that stands for itself. */
+  private static final byte[][] ESCAPES = escapes();
 
   private QueryXml(boolean nested) {
+    super(USUAL_BYTES);
     if (!nested) {
-      out.append(DECLARATION);
+      append(utf8(DECLARATION));
     }
   }
 
@@ -67,14 +71,14 @@ final class QueryXml {
 
   /** One without anything in it is a single tag. */
   private void result(String name, ShapePlan plan, Message message) {
-    int before = out.length();
+    int before = size;
     open(name);
-    int inside = out.length();
+    int inside = size;
     shape(plan, message);
-    if (out.length() > inside) {
+    if (size > inside) {
       close(name);
     } else {
-      out.setLength(before);
+      size = before;
       empty(name);
     }
   }
@@ -139,21 +143,26 @@ final class QueryXml {
   }
 
   private void root(String name, String namespace) {
-    out.append('<').append(name).append(" xmlns=\"");
+    append(utf8("<" + name + " xmlns=\""));
     escape(namespace);
-    out.append("\">");
+    append(utf8("\">"));
   }
 
   private void open(String name) {
-    out.append('<').append(name).append('>');
+    append((byte) '<');
+    append(utf8(name));
+    append((byte) '>');
   }
 
   private void empty(String name) {
-    out.append('<').append(name).append("/>");
+    append(utf8("<" + name + "/>"));
   }
 
   private void close(String name) {
-    out.append("</").append(name).append('>');
+    append((byte) '<');
+    append((byte) '/');
+    append(utf8(name));
+    append((byte) '>');
   }
 
   private void leaf(String name, String value) {
@@ -163,43 +172,39 @@ final class QueryXml {
   }
 
   private void escape(String value) {
+    byte[] text = utf8(value);
     int written = 0;
-    for (int i = 0; i < value.length(); i++) {
-      String replacement = replacement(value, i);
-      if (replacement != null) {
-        out.append(value, written, i).append(replacement);
-        written = i + 1;
+    for (int i = nextEscaped(text, 0); i < text.length; i = nextEscaped(text, written)) {
+      append(text, written, i);
+      append(text[i] < 0 ? REPLACEMENT : ESCAPES[text[i]]);
+      written = i + (text[i] < 0 ? REPLACEMENT.length : 1);
+    }
+    append(text, written, text.length);
+  }
+
+  private static int nextEscaped(byte[] text, int from) {
+    for (int i = from; i < text.length; i++) {
+      if (text[i] < 0 ? ByteScan.isNoncharacter(text, i) : ESCAPES[text[i]] != null) {
+        return i;
       }
     }
-    out.append(value, written, value.length());
+    return text.length;
   }
 
-  /** What stands for a character that cannot stand for itself; null when it can. */
-  private static @Nullable String replacement(String value, int index) {
-    char c = value.charAt(index);
-    return switch (c) {
-      case '&' -> "&amp;";
-      case '<' -> "&lt;";
-      case '>' -> "&gt;";
-      case '"' -> "&quot;";
-      // Parsers turn a bare carriage return into a line feed, and the body's digest is wrong.
-      case '\r' -> "&#xD;";
-      case '\t', '\n' -> null;
-      default -> (c >= 0x20 && c < 0xd800) || isLegalAbove(value, index, c) ? null : "\ufffd";
-    };
+  private static byte[][] escapes() {
+    byte[][] escapes = new byte[0x80][];
+    Arrays.fill(escapes, 0, '\t', REPLACEMENT);
+    Arrays.fill(escapes, '\n' + 1, ' ', REPLACEMENT);
+    escapes['&'] = utf8("&amp;");
+    escapes['<'] = utf8("&lt;");
+    escapes['>'] = utf8("&gt;");
+    escapes['"'] = utf8("&quot;");
+    // Parsers turn a bare carriage return into a line feed, and the body's digest is wrong.
+    escapes['\r'] = utf8("&#xD;");
+    return escapes;
   }
 
-  private static boolean isLegalAbove(String value, int index, char c) {
-    if (Character.isHighSurrogate(c)) {
-      return index + 1 < value.length() && Character.isLowSurrogate(value.charAt(index + 1));
-    }
-    if (Character.isLowSurrogate(c)) {
-      return index > 0 && Character.isHighSurrogate(value.charAt(index - 1));
-    }
-    return c >= 0xe000 && c <= 0xfffd;
-  }
-
-  private byte[] toByteArray() {
-    return out.toString().getBytes(StandardCharsets.UTF_8);
+  private static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

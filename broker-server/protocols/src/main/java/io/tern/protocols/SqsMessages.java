@@ -1,5 +1,6 @@
 package io.tern.protocols;
 
+import com.google.protobuf.ByteString;
 import io.tern.proto.sqs.DeleteMessageRequest;
 import io.tern.proto.sqs.DeleteMessageResult;
 import io.tern.proto.sqs.Message;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * DocumentWriter}.
  */
 final class SqsMessages {
-  /** Beyond this, setting up a general parser hardly counts, and reading twice would. */
+  /** Apart from a message's body. Limits on the parts of a larger request are left to Jackson. */
   private static final int REQUEST_BYTES = 2_048;
 
   /** No number of so many digits overflows an int. */
@@ -26,8 +27,8 @@ final class SqsMessages {
 
   // The sizes of answers without bodies and attributes.
   private static final int EMPTY_BYTES = 16;
-  private static final int SENT_BYTES = 112;
-  private static final int RECEIVED_BYTES = 184;
+  private static final int SENT_BYTES = 136;
+  private static final int RECEIVED_BYTES = 208;
 
   private SqsMessages() {}
 
@@ -38,16 +39,22 @@ final class SqsMessages {
         prototype instanceof SendMessageRequest
             || prototype instanceof ReceiveMessageRequest
             || prototype instanceof DeleteMessageRequest;
-    if (!isFrequent || document.length > REQUEST_BYTES) {
+    if (!isFrequent) {
       return null;
     }
     JsonScanner in = new JsonScanner(document);
     var request = prototype.newBuilderForType();
     try {
       int opened = in.enter(in.peek(), Kind.MAP);
+      int bodyBytes = 0;
       for (int i = 0; in.next(opened, i); i++) {
         Member member = in.member(plan);
+        int start = in.at;
         if (member == null || !readMember(in, member, request)) {
+          return null;
+        }
+        bodyBytes += member.jsonName().equals("MessageBody") ? in.at - start : 0;
+        if (in.at - bodyBytes > REQUEST_BYTES) {
           return null;
         }
       }
@@ -77,6 +84,9 @@ final class SqsMessages {
           request.setMessageDeduplicationId(in.text());
       case SendMessageRequest.DELAY_SECONDS_FIELD_NUMBER ->
           request.setDelaySeconds(smallNumber(in));
+      case SendMessageRequest.MESSAGE_ATTRIBUTES_FIELD_NUMBER,
+          SendMessageRequest.MESSAGE_SYSTEM_ATTRIBUTES_FIELD_NUMBER ->
+          in.readMember(member, request);
       default -> {
         return false;
       }
@@ -137,7 +147,8 @@ final class SqsMessages {
     if (answer instanceof ReceiveMessageResult received) {
       int bytes = EMPTY_BYTES;
       for (int i = 0; i < received.getMessagesCount(); i++) {
-        bytes += RECEIVED_BYTES + received.getMessages(i).getBody().length();
+        // A quarter more leaves room for the escapes of a body that is JSON itself.
+        bytes += RECEIVED_BYTES + received.getMessages(i).getBodyBytes().size() / 4 * 5;
       }
       return bytes;
     }
@@ -162,7 +173,8 @@ final class SqsMessages {
           !answer.hasReceiptHandle() || text(out, member, answer.getReceiptHandle());
       case Message.MD5_OF_BODY_FIELD_NUMBER ->
           !answer.hasMd5OfBody() || text(out, member, answer.getMd5OfBody());
-      case Message.BODY_FIELD_NUMBER -> !answer.hasBody() || text(out, member, answer.getBody());
+      case Message.BODY_FIELD_NUMBER ->
+          !answer.hasBody() || text(out, member, answer.getBodyBytes());
       case Message.MD5_OF_MESSAGE_ATTRIBUTES_FIELD_NUMBER ->
           !answer.hasMd5OfMessageAttributes()
               || text(out, member, answer.getMd5OfMessageAttributes());
@@ -194,6 +206,12 @@ final class SqsMessages {
   private static boolean text(DocumentWriter out, Member member, String value) {
     out.key(member);
     out.text(value);
+    return true;
+  }
+
+  private static boolean text(DocumentWriter out, Member member, ByteString utf8) {
+    out.key(member);
+    out.text(utf8.toByteArray());
     return true;
   }
 

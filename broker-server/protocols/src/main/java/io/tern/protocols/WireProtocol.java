@@ -27,8 +27,8 @@ public interface WireProtocol {
     return false;
   }
 
-  /** Whether an answer can be much larger than its request, so that memory is reserved for it. */
-  default boolean hasLargeAnswers() {
+  /** Whether clients read records or items in bulk. Such answers have a budget of their own. */
+  default boolean readsBulk() {
     return false;
   }
 

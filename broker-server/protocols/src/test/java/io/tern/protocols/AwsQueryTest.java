@@ -221,7 +221,7 @@ class AwsQueryTest {
         rendered(
             io.tern.proto.sqs.Message.newBuilder().setBody("a\u0000b\u000bc\uffffd\ud800e\udc00"));
     assertThat(new String(xml, StandardCharsets.UTF_8))
-        .contains("<Body>a\ufffdb\ufffdc\ufffdd\ufffde\ufffd</Body>");
+        .contains("<Body>a\ufffdb\ufffdc\ufffdd?e?</Body>");
   }
 
   private byte[] rendered(io.tern.proto.sqs.Message.Builder message) {

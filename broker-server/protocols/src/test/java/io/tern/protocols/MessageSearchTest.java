@@ -2,6 +2,7 @@ package io.tern.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.MessageContent;
 import java.util.UUID;
@@ -57,7 +58,7 @@ class MessageSearchTest {
   private static MessageContent message(String body) {
     return MessageContent.newBuilder()
         .setIdLow(7)
-        .setBody(body)
+        .setBodyUtf8(ByteString.copyFromUtf8(body))
         .addAttributes(ContentAttribute.newBuilder().setName("kind").setText("urgent"))
         .build();
   }

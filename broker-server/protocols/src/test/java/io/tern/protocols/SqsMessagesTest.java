@@ -29,6 +29,21 @@ class SqsMessagesTest {
   }
 
   @Test
+  void sendsWithAttributes() {
+    assertReadAlike(
+        "SendMessage",
+        "{'MessageBody':'\\u00e9\\u20acé\\ud800','MessageAttributes':{'a':{'DataType':'S','StringValue':'v'},"
+            + "'b':{'BinaryValue':'YQ=='},'c':null},'MessageSystemAttributes':{'t':{}}}");
+  }
+
+  @Test
+  void largeBodies() {
+    String body = "é \\\"plain for a while\\\"\\n\\u00e9\\ud83d\\ude00".repeat(10_000);
+    byte[] document = ("{\"MessageBody\":\"" + body + "\"}").getBytes(UTF_8);
+    assertThat(compare(Objects.requireNonNull(table.byAction("SendMessage")), document)).isTrue();
+  }
+
+  @Test
   void receives() {
     assertReadAlike(
         "ReceiveMessage",

@@ -1,5 +1,6 @@
 package io.tern.fuzz;
 
+import com.google.protobuf.ByteString;
 import io.tern.definitions.ImportInput;
 import io.tern.disk.RecordInput;
 import io.tern.node.backup.LogObjectFile;
@@ -173,7 +174,11 @@ public final class Fuzz {
     if (parts[0].length() <= BrowseLimits.SEARCH_CHARACTERS) {
       var _ =
           new MessageSearch(parts[0])
-              .finds(MessageContent.newBuilder().setBody(parts[1]).build(), "");
+              .finds(
+                  MessageContent.newBuilder()
+                      .setBodyUtf8(ByteString.copyFromUtf8(parts[1]))
+                      .build(),
+                  "");
     }
   }
 

@@ -7,7 +7,9 @@ import io.tern.state.EntryTime;
 import io.tern.state.MachineImage;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
+import io.tern.state.QueueId;
 import io.tern.state.ReplicatedMachine;
+import io.tern.state.Reply;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.CrossingImage.InboxMark;
 import io.tern.state.crossing.OutboxEntry;
@@ -49,7 +51,9 @@ record BuggedMachine(ReplicatedMachine real, PlantedBug bug, int replica)
       case BODIES_FORGOTTEN_EARLY -> TopicBugs.oneTooMany(real.decide(command, time));
       case REPLAY_BESIDE_NEW_MESSAGES -> real.decide(TopicBugs.otherSubscriptions(command), time);
       case REPLAY_ENDED_EARLY -> TopicBugs.endedEarly(real.decide(command, time));
+      case CLOSED_PART_CLEARED -> clearedSilently(command, real.decide(command, time));
       case NONE,
+          LATE_MESSAGE_NOT_REPORTED,
           FSYNC_OFF,
           CLOCK_NOT_CLAMPED,
           ROOM_IGNORED,
@@ -172,6 +176,17 @@ record BuggedMachine(ReplicatedMachine real, PlantedBug bug, int replica)
           });
     }
     return new Command.AcceptDeliveries(accept.source(), accept.previous(), entries);
+  }
+
+  /** A purge that no client sends, and whose reply hides it from the checkers. */
+  static Command clearing(QueueId part) {
+    return new Command.PurgeQueue(part, 0);
+  }
+
+  private static Decision clearedSilently(Command command, Decision decision) {
+    return command instanceof Command.PurgeQueue purge && purge.equals(clearing(purge.queue()))
+        ? new Decision(new Reply.Outdated(), decision.changes(), decision.effects())
+        : decision;
   }
 
   private static Decision forgetful(Decision decision) {

@@ -12,6 +12,9 @@ import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.Reply;
+import io.tern.state.catalogue.CatalogueMachine;
+import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueuePart;
 import io.tern.state.catalogue.RedrivePolicy;
 import io.tern.state.queue.Deduplication;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +31,12 @@ import java.util.stream.Stream;
  */
 final class Client {
   static final String ACCOUNT = "a";
+
+  /** Clients use only the newest queues. */
+  static final int USED_QUEUES = 6;
+
+  /** One call in so many goes to a part of the queue's first definition, however old that is. */
+  private static final int OUTDATED_ONES = 6;
 
   /** Each queue with the one that its dead letters go to. */
   private static final String[][] NAMES = {
@@ -105,24 +115,37 @@ final class Client {
       create();
       return;
     }
-    Known known = queues.get(Math.max(0, queues.size() - 1 - random.nextInt(6)));
+    Known known = queues.get(Math.max(0, queues.size() - 1 - random.nextInt(USED_QUEUES)));
     if (choice < 7) {
       ask(PartitionId.CATALOGUE, new Command.DeleteQueue(known.queue().whole()), Client::nothing);
     } else if (choice < 10) {
       set(known);
     } else if (choice < 13 && known.isForDeadLetters()) {
-      move(known);
+      move(part(known, QueueDefinition::activeParts));
     } else if (choice < 45) {
-      send(known);
+      send(part(known, QueueDefinition::openParts));
     } else if (choice < 70) {
-      receive(known);
+      receive(part(known, QueueDefinition::activeParts));
     } else if (choice < 71) {
-      ask(known.partition(), new Command.PurgeQueue(known.queue(), 60_000), Client::nothing);
+      Known part = part(known, QueueDefinition::allParts);
+      ask(part.partition(), new Command.PurgeQueue(part.queue(), 60_000), Client::nothing);
     } else if (choice < 73) {
-      takeOut(known);
+      takeOut(part(known, QueueDefinition::activeParts));
     } else {
       settle();
     }
+  }
+
+  /** One of these parts of a standard queue, as some node knows them. */
+  private Known part(Known known, Function<QueueDefinition, List<QueuePart>> parts) {
+    CatalogueMachine mirror = door.mirror();
+    QueueDefinition queue = mirror == null ? null : mirror.queue(known.queue().whole());
+    if (queue == null || known.isFifo() || random.nextInt(OUTDATED_ONES) == 0) {
+      return known;
+    }
+    List<QueuePart> fit = parts.apply(queue);
+    QueuePart part = fit.get(random.nextInt(fit.size()));
+    return new Known(part.queue(), part.partition(), known.name(), known.deadLetters());
   }
 
   private void set(Known known) {
@@ -163,7 +186,7 @@ final class Client {
   private MoveTarget targetFor(Known known) {
     List<Known> fit =
         acknowledged.queues.stream().filter(to -> to.isFifo() == known.isFifo()).toList();
-    Known to = fit.get(random.nextInt(fit.size()));
+    Known to = part(fit.get(random.nextInt(fit.size())), QueueDefinition::openParts);
     return new MoveTarget(to.queue(), to.partition(), new QueueName(ACCOUNT, to.name()));
   }
 
@@ -223,15 +246,17 @@ final class Client {
     Bytes content = Bytes.of(Long.toString(number).getBytes(UTF_8));
     boolean once = random.nextInt(6) > 0;
     long key = once ? 100 + number : random.nextInt(4);
+    String group = GROUPS[random.nextInt(GROUPS.length)];
+    String tenant = random.nextInt(3) == 0 ? group : "";
     Command send =
         known.isFifo()
             ? new Command.SendMessage(
                 known.queue(),
                 Command.QUEUE_DEFAULT,
-                GROUPS[random.nextInt(GROUPS.length)],
+                group,
                 new Deduplication(7, key, new MessageId(7, number)),
                 content)
-            : new Command.SendMessage(known.queue(), delayMillis, "", null, content);
+            : new Command.SendMessage(known.queue(), delayMillis, tenant, null, content);
     ask(
         known.partition(),
         send,

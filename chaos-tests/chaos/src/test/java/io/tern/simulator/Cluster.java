@@ -27,11 +27,13 @@ final class Cluster implements Door {
   /** How many times slower than usual it all goes. */
   private final int pace;
 
+  private final PlantedBug bug;
   private final Network network;
   private final TreeMap<PartitionId, SimulatedPartition> partitions = new TreeMap<>();
 
   Cluster(Agenda agenda, Random random, History history, PlantedBug bug, int pace) {
     this.pace = pace;
+    this.bug = bug;
     this.agenda = agenda;
     this.random = random;
     this.network = new Network(agenda, random);
@@ -49,7 +51,9 @@ final class Cluster implements Door {
         for (SimulatedPartition source : all()) {
           new Courier(source, partition, agenda, network, random, COURIER_MILLIS * pace).start();
         }
-        new Mover(this::someCatalogue, partition, agenda, random, pace).start();
+        new Mover(this::mirror, partition, agenda, random, pace).start();
+        Consumer<Command> catalogue = report -> ask(PartitionId.CATALOGUE, report, _ -> {});
+        new PartReporter(this::mirror, partition, catalogue, agenda, bug, pace).start();
         agenda.after(
             (long) pace * random.nextInt(UPGRADE_MILLIS),
             () -> partition.ask(new Command.AdvanceLogic(FeatureLevel.newest()), _ -> {}));
@@ -93,8 +97,13 @@ final class Cluster implements Door {
     return network.isTroubled();
   }
 
-  /** What some replica of the catalogue knows, which may be old; null when that is down. */
-  private @Nullable CatalogueMachine someCatalogue() {
+  @Override
+  public int dataPartitions() {
+    return DATA_PARTITIONS;
+  }
+
+  @Override
+  public @Nullable CatalogueMachine mirror() {
     SimulatedReplica replica = get(PartitionId.CATALOGUE).replicas().get(random.nextInt(3));
     return replica.isUp() && replica.up() instanceof CatalogueMachine machine ? machine : null;
   }

@@ -44,6 +44,7 @@ final class ClusterSimulation {
       long published,
       long arrived,
       long moved,
+      Layouts.Counts layouts,
       long elections,
       long installs,
       long barriers,
@@ -51,7 +52,8 @@ final class ClusterSimulation {
       Map<Nemesis.Fault, Integer> faults,
       long hash) {
 
-    static final Summary NOTHING = new Summary(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Map.of(), 0);
+    static final Summary NOTHING =
+        new Summary(0, 0, 0, 0, 0, 0, 0, 0, Layouts.Counts.NONE, 0, 0, 0, 0, Map.of(), 0);
 
     long allFaults() {
       return faults.entrySet().stream()
@@ -73,6 +75,7 @@ final class ClusterSimulation {
           published + other.published,
           arrived + other.arrived,
           moved + other.moved,
+          layouts.and(other.layouts),
           elections + other.elections,
           installs + other.installs,
           barriers + other.barriers,
@@ -83,6 +86,7 @@ final class ClusterSimulation {
   }
 
   private final Agenda agenda = new Agenda();
+  private final long seed;
   private final int pace;
   private final ClusterHistory history = new ClusterHistory();
   private final Acknowledged acknowledged = new Acknowledged();
@@ -92,6 +96,7 @@ final class ClusterSimulation {
 
   /** Prints what happens if there is somewhere to print. */
   ClusterSimulation(long seed, PlantedBug bug, @Nullable PrintStream lines) {
+    this.seed = seed;
     pace = seed % SLOW_ONES == 0 ? SLOW_PACE : 1;
     Random random = new Random(seed);
     Trace trace = new Trace(agenda::nowMillis, lines);
@@ -119,6 +124,9 @@ final class ClusterSimulation {
     for (int i = 0; i < TOPIC_USERS; i++) {
       new TopicUser(cluster, agenda, world.random(), acknowledged, topics, history.fanOuts(), pace)
           .start();
+    }
+    for (int i = 0; i < Operator.COUNT; i++) {
+      new Operator(cluster, agenda, world.random(), acknowledged, pace).start(seed);
     }
     nemesis.start();
     agenda.runUntil(TROUBLE_MILLIS * pace);
@@ -172,6 +180,7 @@ final class ClusterSimulation {
         history.fanOuts().published(),
         history.fanOuts().arrived(),
         history.queues().moved(),
+        history.queues().layouts().counts(),
         groups.stream().mapToInt(RaftGroup::elections).sum(),
         groups.stream().mapToInt(RaftGroup::installs).sum(),
         cluster.barriers(),

@@ -55,6 +55,7 @@ class ClusterSimulatorTest {
     if (histories >= 100) {
       assertThat(all.faults().keySet()).as("faults").containsExactly(Nemesis.Fault.values());
       assertThat(all.moved()).as("messages moved in all").isGreaterThan(histories);
+      assertThat(all.layouts().rarest()).as("%s", all.layouts()).isGreaterThan(histories / 10);
       assertThat(all.refusals()).as("refusals for lack of memory").isGreaterThan(histories);
       assertThat(all.installs()).as("checkpoints fetched in all").isPositive();
     }
@@ -66,7 +67,7 @@ class ClusterSimulatorTest {
     System.out.printf(
         Locale.ROOT,
         "%d seeds, no failure: %d commands in %d entries, %d sent, %d received, %d published,"
-            + " %d notifications, %d moved; %d faults %s, %d elections, %d checkpoints fetched,"
+            + " %d notifications, %d moved; queues: %s; %d faults %s, %d elections, %d checkpoints fetched,"
             + " %d definitions looked up, %d refusals for lack of memory; %.0f simulated seconds in %.1f s, %.0f a second;"
             + " trace %016x%n",
         histories,
@@ -77,6 +78,7 @@ class ClusterSimulatorTest {
         all.published(),
         all.arrived(),
         all.moved(),
+        all.layouts(),
         all.allFaults(),
         all.faults(),
         all.elections(),
@@ -157,6 +159,8 @@ class ClusterSimulatorTest {
       case PARKED_AND_KEPT -> "No row of a parked message|came back";
       case NOT_SENT_BACK -> "in no place";
       case DEDUPLICATION_IGNORED -> "stored twice within its window";
+      case CLOSED_PART_CLEARED -> "messages found|receipt has stopped working|visible";
+      case LATE_MESSAGE_NOT_REPORTED -> "idle parts with messages";
       case LOCK_IGNORED -> "messages found|earlier message of its group";
       case TARGET_FORGOTTEN, FAN_OUT_NOT_CARRIED -> "got of what was published";
       case PUBLISH_REPEATED -> "a publish taken twice";

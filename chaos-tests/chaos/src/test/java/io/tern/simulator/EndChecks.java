@@ -3,7 +3,6 @@ package io.tern.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tern.simulator.Client.Acknowledged;
-import io.tern.state.CatalogueImage;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
 import io.tern.state.PartitionImage;
@@ -13,12 +12,12 @@ import io.tern.state.Reply;
 import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.QueuePart;
+import io.tern.state.limits.QueueSettings;
 import io.tern.state.partition.PartitionMachine;
 import io.tern.state.queue.QueueGauge;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /** The checks that only the end of a simulation allows, when all is healed and quiet. */
 final class EndChecks {
@@ -57,6 +56,7 @@ final class EndChecks {
     checkAcknowledgements();
     checkDefinitions();
     history.assertEachInOnePlace();
+    assertThat(idleWithMessages()).as("idle parts with messages that nobody receives").isEmpty();
     checkCounts();
     checkRows();
     drain();
@@ -84,20 +84,35 @@ final class EndChecks {
 
   /** What the catalogue defines is what the partitions hold, and nothing is on its way. */
   private void checkDefinitions() {
-    CatalogueImage catalogue = catalogue().image();
     TreeMap<QueueId, Long> defined = new TreeMap<>();
-    for (QueueDefinition definition : catalogue.queues()) {
-      parts(definition).forEach(part -> defined.put(part.queue(), definition.version()));
-    }
+    parts().forEach(part -> defined.put(part.queue(), history.layouts().version(part.queue())));
     assertThat(List.copyOf(defined.keySet())).isEqualTo(history.queuesDefined());
     TreeMap<QueueId, Long> held = new TreeMap<>();
     for (CheckedPartition partition : partitions.values()) {
       if (partition.replicas().getFirst().up().image() instanceof PartitionImage image) {
         image.queues().forEach(queue -> held.put(queue.queue(), queue.version()));
+        image.queues().forEach(queue -> checkDeadLetterTarget(queue.settings()));
       }
     }
     assertThat(held).as("queues installed").isEqualTo(defined);
     checkQuiet();
+  }
+
+  /** Dead letters follow their queue when it moves. */
+  private void checkDeadLetterTarget(QueueSettings settings) {
+    if (settings.redrive() != null) {
+      assertThat(parts(QueueDefinition::openParts))
+          .as("open parts, for the dead letters of %s", settings)
+          .extracting(QueuePart::queue)
+          .contains(settings.redrive().target().queue());
+    }
+  }
+
+  private List<QueuePart> idleWithMessages() {
+    List<QueuePart> active = parts(QueueDefinition::activeParts);
+    return parts().stream()
+        .filter(part -> !active.contains(part) && !history.alive(part.queue()).isEmpty())
+        .toList();
   }
 
   private boolean isQuiet() {
@@ -112,7 +127,7 @@ final class EndChecks {
         return false;
       }
     }
-    return true;
+    return idleWithMessages().isEmpty();
   }
 
   void checkQuiet() {
@@ -170,7 +185,7 @@ final class EndChecks {
     agenda.runUntil(agenda.nowMillis() + 15_000);
     List<QueuePart> queues = parts();
     for (int round = 0; round < DRAINS && isAnythingAlive(queues); round++) {
-      queues.forEach(this::drain);
+      parts(QueueDefinition::activeParts).forEach(this::drain);
       agenda.runUntil(agenda.nowMillis() + 2_000L * pace);
     }
     assertThat(isAnythingAlive(queues)).as("messages never received").isFalse();
@@ -205,11 +220,11 @@ final class EndChecks {
 
   /** Every part of every queue. */
   private List<QueuePart> parts() {
-    return catalogue().image().queues().stream().flatMap(EndChecks::parts).toList();
+    return parts(QueueDefinition::allParts);
   }
 
-  private static Stream<QueuePart> parts(QueueDefinition queue) {
-    return IntStream.range(0, queue.partitions().size()).mapToObj(queue::part);
+  private List<QueuePart> parts(Function<QueueDefinition, List<QueuePart>> ofQueue) {
+    return catalogue().image().queues().stream().map(ofQueue).flatMap(List::stream).toList();
   }
 
   private CatalogueMachine catalogue() {

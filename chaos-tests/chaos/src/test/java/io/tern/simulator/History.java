@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log as it was answered, entry by entry, judged by what the service promises and not by how
@@ -55,6 +56,7 @@ final class History implements Judge {
   private final List<Tracked> all = new ArrayList<>();
   private final PublishedBodies bodies = new PublishedBodies();
   private final Moves moves = new Moves(this);
+  private final Layouts layouts = new Layouts(this);
 
   @Override
   public void applied(PartitionId partition, Entry entry, List<Decision> decisions) {
@@ -80,14 +82,15 @@ final class History implements Judge {
         }
       }
       case Command.AdvanceMoveTask _, Command.Tick _ -> facts(partition, decision, now);
-      case Command.CatalogueCommand _ -> definitions(decision);
+      case Command.CatalogueCommand _ -> definitions(command, decision);
       case TopicCommand _, Command.AdvanceLogic _ -> facts(partition, decision, now);
       case Command.StartMoveTask _, Command.CancelMoveTask _, Command.SettleOutbox _ -> {}
       case Command.ServiceCommand _ -> {}
     }
   }
 
-  private void definitions(Decision decision) {
+  private void definitions(Command command, Decision decision) {
+    layouts.decided(command, decision);
     for (Change change : decision.changes()) {
       if (change instanceof Change.QueueDefined c) {
         QueueDefinition queue = c.definition();
@@ -185,6 +188,7 @@ final class History implements Judge {
       return;
     }
     facts(partition, decision, now);
+    holdDeadLetters(decision);
     long findable = isFifo(receive.queue()) ? inTurn(queue, now) : visible(queue, now);
     assertThat((long) deliveries.size())
         .as("messages found in %s of %s", receive.queue(), findable)
@@ -205,6 +209,18 @@ final class History implements Judge {
     }
     if (!receive.attemptId().isEmpty() && !deliveries.isEmpty()) {
       queue.attempts.put(receive.attemptId(), new Attempt(deliveries, now));
+    }
+  }
+
+  /** A dead letter that finds no room in the outbox is hidden for a while, without a receive. */
+  private void holdDeadLetters(Decision decision) {
+    for (Change change : decision.changes()) {
+      if (change instanceof Change.MessageHidden hidden) {
+        Tracked message = queue(hidden.queue()).messages.get(hidden.number());
+        if (message != null && isDead(message) && hidden.receiveCount() == message.receipts) {
+          message.hiddenUntilMillis = hidden.visibleAtMillis();
+        }
+      }
     }
   }
 
@@ -253,6 +269,7 @@ final class History implements Judge {
 
   private void deleted(Command.DeleteMessage c, Decision decision, long now) {
     Tracked message = queue(c.queue()).messages.get(c.number());
+    assertReceiptWorks(message, c.receiveCount(), decision.reply());
     if (message != null && message.isDeletedBy(c.receiveCount(), decision, now)) {
       assertThat(!isFifo(c.queue()) || message.isHidden(now)).as("deleted too late").isTrue();
       end(message);
@@ -261,9 +278,17 @@ final class History implements Judge {
 
   private void changed(Command.ChangeVisibility c, Reply reply, long now) {
     Tracked message = queue(c.queue()).messages.get(c.number());
+    assertReceiptWorks(message, c.receiveCount(), reply);
     if (reply instanceof Reply.Done && message != null) {
       assertThat(!isFifo(c.queue()) || message.isHidden(now)).as("changed too late").isTrue();
       message.hiddenUntilMillis = now + c.visibilityMillis();
+    }
+  }
+
+  /** A standard queue takes the newest receipt of a message, whatever has become of its part. */
+  private void assertReceiptWorks(@Nullable Tracked message, int receiveCount, Reply reply) {
+    if (message != null && receiveCount == message.receipts && !isFifo(message.queue)) {
+      assertThat(reply).as("a receipt has stopped working").isInstanceOf(Reply.Done.class);
     }
   }
 
@@ -375,6 +400,10 @@ final class History implements Judge {
   /** How many messages left a queue for another. */
   int moved() {
     return moves.moved();
+  }
+
+  Layouts layouts() {
+    return layouts;
   }
 
   boolean wasDefined(QueueId queue) {

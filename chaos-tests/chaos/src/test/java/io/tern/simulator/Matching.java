@@ -5,10 +5,10 @@ import io.tern.state.SubscriptionId;
 import io.tern.state.TopicCommand.Publish;
 import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueuePart;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.SubscriptionState;
 import io.tern.state.catalogue.TopicDefinition;
-import io.tern.state.queue.Deduplication;
 import io.tern.state.topic.DeadLetterTarget;
 import io.tern.state.topic.FanOutTarget;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class Matching {
     List<FanOutTarget> targets = new ArrayList<>();
     for (SubscriptionDefinition each : catalogue.topics().subscriptions(publish.topic())) {
       if (each.state() == SubscriptionState.CONFIRMED) {
-        FanOutTarget target = target(catalogue, each, publish.deduplication());
+        FanOutTarget target = target(catalogue, each, publish);
         if (target != null) {
           targets.add(target);
         }
@@ -57,28 +57,30 @@ final class Matching {
 
   /** The queue, or what takes its place when it is gone; null when both are. */
   private static @Nullable FanOutTarget target(
-      CatalogueMachine catalogue, SubscriptionDefinition of, @Nullable Deduplication once) {
+      CatalogueMachine catalogue, SubscriptionDefinition of, Publish publish) {
     QueueDefinition queue = catalogue.queue(named(of.endpoint()));
     String policy = of.attributes().get(DEAD_LETTERS);
     QueueDefinition dead = policy == null ? null : catalogue.queue(named(policy));
     if (queue == null) {
-      return dead == null ? null : target(of.subscription(), dead, null, once);
+      return dead == null ? null : target(of.subscription(), dead, null, publish);
     }
-    return target(of.subscription(), queue, dead, once);
+    return target(of.subscription(), queue, dead, publish);
   }
 
   private static FanOutTarget target(
       SubscriptionId subscription,
       QueueDefinition queue,
       @Nullable QueueDefinition dead,
-      @Nullable Deduplication once) {
+      Publish publish) {
+    QueuePart part = queue.partOfGroup(publish.group());
+    QueuePart deadPart = dead == null ? null : dead.partOfGroup(publish.group());
     return new FanOutTarget(
         subscription,
         "sqs",
         true,
-        queue.queue(),
-        queue.partition(),
-        dead == null ? null : new DeadLetterTarget(dead.queue(), dead.partition()),
-        queue.name().name().endsWith(".fifo") ? once : null);
+        part.queue(),
+        part.partition(),
+        deadPart == null ? null : new DeadLetterTarget(deadPart.queue(), deadPart.partition()),
+        queue.name().name().endsWith(".fifo") ? publish.deduplication() : null);
   }
 }

@@ -6,6 +6,7 @@ import io.tern.state.MoveTarget;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueuePart;
 import io.tern.state.crossing.MoveRoute;
 import io.tern.state.partition.PartitionMachine;
 import java.util.ArrayList;
@@ -67,8 +68,9 @@ final class Mover {
       for (String known : Client.names()) {
         QueueName name = new QueueName(Client.ACCOUNT, known);
         QueueDefinition queue = machine.queue(name);
+        List<QueuePart> open = queue == null ? List.of() : queue.openParts();
         MoveTarget target =
-            queue == null ? null : new MoveTarget(queue.queue(), queue.partition(), name);
+            open.isEmpty() ? null : open.get(random.nextInt(open.size())).target(name);
         routes.add(new MoveRoute(name, target));
       }
     }

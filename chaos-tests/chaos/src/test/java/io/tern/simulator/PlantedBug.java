@@ -40,6 +40,12 @@ enum PlantedBug {
   /** Messages of one group do not hold each other up. */
   LOCK_IGNORED,
 
+  /** A closed part is cleared when it has only delayed messages and messages in flight. */
+  CLOSED_PART_CLEARED,
+
+  /** Nobody reports a message that arrives in an idle part. */
+  LATE_MESSAGE_NOT_REPORTED,
+
   /** Power takes what was acknowledged: entries are not synced before others hear of them. */
   FSYNC_OFF,
 

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Nodes with a replica of each partition, the duties of those that lead, and the way in for
@@ -30,6 +31,7 @@ final class SimulatedCluster implements Door, RaftGroup.Witness {
 
   private final SimulatedWorld world;
   private final ClusterHistory history;
+  private final PlantedBug bug;
   private final Network calls;
   private final TreeMap<PartitionId, RaftGroup> groups = new TreeMap<>();
   private final List<NodeRouter> routers = new ArrayList<>();
@@ -38,6 +40,7 @@ final class SimulatedCluster implements Door, RaftGroup.Witness {
   SimulatedCluster(SimulatedWorld world, ClusterHistory history, PlantedBug bug) {
     this.world = world;
     this.history = history;
+    this.bug = bug;
     this.calls = new Network(world.agenda(), world.random());
     for (int number = 0; number <= DATA_PARTITIONS; number++) {
       PartitionId id = new PartitionId(number);
@@ -74,6 +77,16 @@ final class SimulatedCluster implements Door, RaftGroup.Witness {
   @Override
   public boolean isTroubled() {
     return world.links().isTroubled();
+  }
+
+  @Override
+  public @Nullable CatalogueMachine mirror() {
+    return routers.get(world.random().nextInt(routers.size())).mirror();
+  }
+
+  @Override
+  public int dataPartitions() {
+    return DATA_PARTITIONS;
   }
 
   /** A call to some node and an answer back, each over the network. */
@@ -130,6 +143,9 @@ final class SimulatedCluster implements Door, RaftGroup.Witness {
           new Command.InitializeCluster(Bytes.of(new byte[] {7}), DATA_PARTITIONS), _ -> {});
     } else {
       new Mover(router::mirror, leadership, leadership, random, pace).start();
+      Consumer<Command> catalogue =
+          report -> router.execute(PartitionId.CATALOGUE, report, _ -> {});
+      new PartReporter(router::mirror, leadership, catalogue, leadership, bug, pace).start();
     }
     Network network = calls.on(leadership);
     for (PartitionId destination : groups.keySet()) {

@@ -14,7 +14,7 @@ import java.util.List;
 final class SimulatedMemory {
 
   /** Those who talk with a {@link ClusterSimulation}, each with one request at a time. */
-  private static final int USERS = 6;
+  private static final int USERS = 6 + Operator.COUNT;
 
   /** The most that one request brings: a queue in two parts, and what carries them there. */
   private static final long REQUEST_BYTES =

@@ -15,7 +15,14 @@ final class Simulation {
   private static final int SLOW_PACE = 10;
 
   /** What happened, to see that a run was not idle. */
-  record Summary(long entries, long sent, long received, long queues, long repeated, long moved) {
+  record Summary(
+      long entries,
+      long sent,
+      long received,
+      long queues,
+      long repeated,
+      long moved,
+      Layouts.Counts layouts) {
     Summary and(Summary other) {
       return new Summary(
           entries + other.entries,
@@ -23,11 +30,13 @@ final class Simulation {
           received + other.received,
           queues + other.queues,
           repeated + other.repeated,
-          moved + other.moved);
+          moved + other.moved,
+          layouts.and(other.layouts));
     }
   }
 
   private final Agenda agenda = new Agenda();
+  private final long seed;
   private final Random random;
   private final int pace;
   private final History history = new History();
@@ -35,6 +44,7 @@ final class Simulation {
   private final Cluster cluster;
 
   Simulation(long seed, PlantedBug bug) {
+    this.seed = seed;
     random = new Random(seed);
     pace = seed % SLOW_ONES == 0 ? SLOW_PACE : 1;
     cluster = new Cluster(agenda, random, history, bug, pace);
@@ -44,6 +54,9 @@ final class Simulation {
     cluster.start();
     for (int i = 0; i < CLIENTS; i++) {
       new Client(cluster, agenda, random, acknowledged, pace).start();
+    }
+    for (int i = 0; i < Operator.COUNT; i++) {
+      new Operator(cluster, agenda, random, acknowledged, pace).start(seed);
     }
     agenda.runUntil(TROUBLE_MILLIS * pace);
     cluster.heal();
@@ -55,6 +68,7 @@ final class Simulation {
         acknowledged.received,
         acknowledged.queues.size(),
         acknowledged.repeated,
-        history.moved());
+        history.moved(),
+        history.layouts().counts());
   }
 }

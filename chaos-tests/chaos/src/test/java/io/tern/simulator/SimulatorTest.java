@@ -29,13 +29,16 @@ class SimulatorTest {
         LongStream.rangeClosed(first, last)
             .parallel()
             .mapToObj(SimulatorTest::run)
-            .reduce(new Simulation.Summary(0, 0, 0, 0, 0, 0), Simulation.Summary::and);
+            .reduce(
+                new Simulation.Summary(0, 0, 0, 0, 0, 0, Layouts.Counts.NONE),
+                Simulation.Summary::and);
     long histories = last - first + 1;
     assertThat(all.sent()).as("messages sent in all").isGreaterThan(histories * 20);
     assertThat(all.received()).as("messages received in all").isGreaterThan(histories * 20);
     if (histories >= 50) {
       assertThat(all.repeated()).as("sends repeated in all").isGreaterThan(histories);
       assertThat(all.moved()).as("messages moved in all").isGreaterThan(histories);
+      assertThat(all.layouts().rarest()).as("%s", all.layouts()).isGreaterThan(histories / 10);
     }
   }
 
@@ -89,13 +92,15 @@ class SimulatorTest {
           CLOCK_OF_THE_REPLICA,
           DEDUPLICATION_FORGOTTEN_AT_RESTART ->
           "replicas (disagree|of .* differ)";
-      case SHORT_LEASES -> "leases overlap|messages found|the same attempt";
+      case SHORT_LEASES -> "leases overlap|messages found|the same attempt|a hidden message";
       case FORGOTTEN_DELETES -> "came back|messages found|dead letter|visible";
       case EARLY_EXPIRY -> "lost before its retention";
       case PARKED_AND_KEPT -> "came back|visible|messages found|No row of a parked";
       case PARKED_NOWHERE -> "lost before its retention";
       case NOT_SENT_BACK -> "in no place";
       case DEDUPLICATION_IGNORED -> "stored twice within its window";
+      case CLOSED_PART_CLEARED -> "messages found|receipt has stopped working|visible";
+      case LATE_MESSAGE_NOT_REPORTED -> "idle parts with messages";
       case LOCK_IGNORED -> "messages found|earlier message of its group";
     };
   }

@@ -85,7 +85,13 @@ class DoorsTest {
 
   /** Of the console's API, only the command has these. */
   private static final Set<String> NOT_IN_THE_BROWSER =
-      Set.of("PreviewReset", "ResetApplication", "OptOutPhoneNumbers");
+      Set.of(
+          "PreviewReset",
+          "ResetApplication",
+          "OptOutPhoneNumbers",
+          "GetQueuePlacement",
+          "PlaceQueue",
+          "PinQueue");
 
   /** What another account has of its own, and so may ask for. */
   private static final Pattern OF_HIS_OWN =

@@ -150,7 +150,8 @@ class DividedRestoreTest {
     String mistaken = members.replace("n6/zone-c", "n6/zone-a");
     NodeProcess odd = cluster.node(5);
     for (NodeProcess node : cluster.nodes()) {
-      restore(backup, node, cluster.dataOf(node), node.equals(odd) ? mistaken : members).done();
+      assertRestoredTightly(
+          restore(backup, node, cluster.dataOf(node), node.equals(odd) ? mistaken : members));
     }
     odd.reconfigure(line -> line.stream().map(word -> word.replace(members, mistaken)).toList());
     cluster.nodes().forEach(NodeProcess::start);
@@ -163,9 +164,15 @@ class DividedRestoreTest {
     assertThat(odd.log()).content().contains("was restored for other members");
     Stream.of("node.properties", "partitions", "raft")
         .forEach(name -> FileTrees.delete(cluster.dataOf(odd).resolve(name)));
-    restore(backup, odd, cluster.dataOf(odd), members).done();
+    assertRestoredTightly(restore(backup, odd, cluster.dataOf(odd), members));
     odd.start();
     cluster.nodes().forEach(NodeProcess::awaitReady);
+  }
+
+  /** A node's share reaches into the reserve of its small disk, which the command may point out. */
+  private static void assertRestoredTightly(Outcome outcome) {
+    assertThat(outcome.exit()).as(outcome.err()).isZero();
+    assertThat(outcome.err().lines()).allMatch(line -> line.contains("the disk is nearly full"));
   }
 
   private void assertThreeNodesAreTooFew(Path set, String until) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the cluster begins to record when the operator finalizes an upgrade. */
+/** What the cluster begins to record and to allow when the operator finalizes an upgrade. */
 @Tag("upgrade")
 class FinalizeTest {
   private static final Duration WITHIN = Duration.ofMinutes(2);
@@ -44,11 +44,7 @@ class FinalizeTest {
       tern.run("webhook", "delete", "pushes").done();
 
       restart(cluster.node(0));
-      await()
-          .atMost(WITHIN)
-          .untilAsserted(() ->
-              assertThat(tern.run("cluster", "status").out()).contains("tern cluster finalize"));
-      tern.run("cluster", "finalize").done();
+      finalizeUpgrade(tern);
       await()
           .atMost(WITHIN)
           .untilAsserted(() ->
@@ -60,6 +56,34 @@ class FinalizeTest {
           .contains("MessageRetentionPeriod: '1209600'", "VisibilityTimeout: '50'")
           .doesNotContain("pushes");
     }
+  }
+
+  @Test
+  void aQueueMovesOnlyAfterTheUpgradeIsFinalized() {
+    ClusterSpec spec = ClusterSpec.ofNodes("finalize-moves", 1).partitions(2).leavesAtOnce();
+    try (TernCluster cluster = upgrade.startOld(spec)) {
+      Tern tern = Tern.inProcess(cluster.grpcTargets().getFirst());
+      tern.run("queue", "create", "orders").done();
+      tern.run("queue", "send", "orders", "from before").done();
+      restart(cluster.node(0));
+
+      assertThat(tern.run("queue", "place", "orders", "--partition=1,2").err())
+          .contains("until the cluster's upgrade is finalized");
+
+      finalizeUpgrade(tern);
+      await()
+          .atMost(WITHIN)
+          .untilAsserted(() -> tern.run("queue", "place", "orders", "--partition=1,2").done());
+      assertThat(tern.run("queue", "receive", "orders").done().out()).contains("from before");
+    }
+  }
+
+  private static void finalizeUpgrade(Tern tern) {
+    await()
+        .atMost(WITHIN)
+        .untilAsserted(() ->
+            assertThat(tern.run("cluster", "status").out()).contains("tern cluster finalize"));
+    tern.run("cluster", "finalize").done();
   }
 
   private void restart(NodeProcess node) {

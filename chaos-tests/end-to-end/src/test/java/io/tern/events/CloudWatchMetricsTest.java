@@ -96,6 +96,25 @@ class CloudWatchMetricsTest {
   }
 
   @Test
+  void aQueueThatMovesKeepsItsHistoryAndCountsBothParts() {
+    var _ = aws.queue("q");
+    assertThat(watch.values(ofQueue("q", "NumberOfMessagesSent"), "Sum", node.now())).isEmpty();
+    node.tern("queue", "place", "q", "--partition=1");
+    send("q");
+    node.endMinute();
+    send("q");
+    node.endMinute();
+
+    node.tern("queue", "place", "q", "--partition=2");
+    send("q");
+    node.endMinute();
+
+    assertThat(watch.values(ofQueue("q", VISIBLE), "Sum", node.now())).endsWith(3.0, 2.0, 1.0);
+    assertThat(watch.values(ofQueue("q", VISIBLE), "SampleCount", node.now())).containsOnly(1.0);
+    assertThat(sums("AWS/SQS", "QueueName", "NumberOfMessagesSent")).containsExactly(3.0);
+  }
+
+  @Test
   void aTopicCountsEveryKindOfSubscriber() {
     String topic = watch.topicFor(aws.queue("q"));
     watch

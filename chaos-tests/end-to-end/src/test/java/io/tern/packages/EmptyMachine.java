@@ -102,7 +102,7 @@ final class EmptyMachine implements AutoCloseable {
   /** Ends the node; no Java may be left then. */
   void stop(String signal) {
     run("kill -" + signal + " $(cat node.pid)");
-    until("! grep -qs 'bin/[j]ava' /proc/[0-9]*/task/*/cmdline");
+    until("! grep -qs '[j]ava' /proc/[0-9]*/task/*/cmdline");
   }
 
   String flags() {

@@ -37,6 +37,8 @@ class PackageContentsTest {
           .noneMatch(name -> name.matches(".*\\.(SF|dll)|META-INF/versions/.*"))
           .filteredOn(name -> name.startsWith("librocksdbjni"))
           .hasSize(4);
+      assertThat(jar.stream().map(ZipEntry::getName))
+          .contains("corretto/Linux-amd64.jar", "corretto/Linux-aarch64.jar");
     }
   }
 

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -41,7 +42,7 @@ class DestinationWindowsTest {
   private final List<RecordingServer> servers = new ArrayList<>();
   private final Map<String, IntSupplier> answers = new ConcurrentHashMap<>();
   private final Queue<String> accepted = new ConcurrentLinkedQueue<>();
-  private final CompletableFuture<Integer> hanging = new CompletableFuture<>();
+  private CompletableFuture<Integer> hanging = new CompletableFuture<>();
   private final MailRelay relay = new MailRelay(5);
   private final TernCluster cluster =
       TernCluster.start(
@@ -53,9 +54,16 @@ class DestinationWindowsTest {
               .withFlags("--sms-url=" + server() + "/sms", "--delivery-concurrency=" + CEILING));
   private final SnsClient sns = SnsSdkClient.of(cluster.endpoints().getFirst());
 
+  /** Calls that still hang would hold memory and count as open in the next case. */
+  @AfterEach
+  void answerHangingCalls() {
+    hanging.complete(200);
+    hanging = new CompletableFuture<>();
+    eventually(() -> assertThat(cluster.node(0).metric("tern_requests_to_endpoints")).isZero());
+  }
+
   @AfterAll
   void stop() {
-    hanging.complete(200);
     sns.close();
     cluster.close();
     relay.close();
@@ -106,21 +114,30 @@ class DestinationWindowsTest {
     sns.deleteTopic(r -> r.topicArn(others));
   }
 
-  /** Their first calls hold all the memory that unproven subscriptions get, for 15 seconds. */
   @Test
   void aNewSubscriberIsServedBeforeAnyOfAHundredHangingOnesHasTimedOut() {
-    String host = server();
-    answers.put("/stuck", hanging::join);
-    String others = topic("stuck", tokens(0, 100).stream().map(i -> host + "/stuck?" + i).toList());
-    sns.publish(r -> r.topicArn(others).message("{}" + " ".repeat(250_000)));
-    eventually(
-        () -> assertThat(cluster.node(0).metric("tern_requests_to_endpoints")).isGreaterThan(8));
+    String others = fillMemoryWithHangingCalls("stuck");
 
     publishAndAwait(topic("new", List.of(server() + "/new")), "/new", 20);
 
-    assertThat(cluster.node(0).metrics())
-        .doesNotContainPattern("sns_number_of_notifications_failed_total.*\"stuck\".*} [1-9]");
-    sns.deleteTopic(r -> r.topicArn(others));
+    assertNoFailureAndDelete(others);
+  }
+
+  /** It asks for more memory while its first call is still open. */
+  @Test
+  void aSubscriberLeavesHangingOnesBehindWithItsFirstAnswer() {
+    CompletableFuture<Integer> answer = new CompletableFuture<>();
+    answers.put("/early", answer::join);
+    String early = topic("early", List.of(server() + "/early"));
+    sns.publish(r -> r.topicArn(early).message("{}"));
+    eventually(() -> assertThat(cluster.node(0).metric("tern_requests_to_endpoints")).isOne());
+    String others = fillMemoryWithHangingCalls("later");
+    publish(early, 20);
+
+    answer.complete(200);
+
+    awaitAccepted("/early", 20);
+    assertNoFailureAndDelete(others);
   }
 
   @Test
@@ -157,9 +174,37 @@ class DestinationWindowsTest {
     assertThat(relay.connections()).isLessThan(60);
   }
 
+  /** For 15 seconds, 25 calls hold all the memory that unproven subscriptions get. */
+  private String fillMemoryWithHangingCalls(String name) {
+    String url = server() + "/" + name;
+    answers.put("/" + name, hanging::join);
+    String topic = topic(name, tokens(0, 100).stream().map(i -> url + "?" + i).toList());
+    sns.publish(r -> r.topicArn(topic).message("{}" + " ".repeat(250_000)));
+    eventually(
+        () -> assertThat(cluster.node(0).metric("tern_requests_to_endpoints")).isGreaterThan(24));
+    return topic;
+  }
+
+  private void assertNoFailureAndDelete(String topic) {
+    String name = topic.substring(topic.lastIndexOf(':') + 1);
+    assertThat(cluster.node(0).metrics().lines())
+        .filteredOn(line -> line.startsWith("sns_number_of_notifications_failed_total"))
+        .filteredOn(line -> line.contains('"' + name + '"'))
+        .allMatch(line -> line.endsWith(" 0.0"));
+    sns.deleteTopic(r -> r.topicArn(topic));
+  }
+
   private void publishAndAwait(String topic, String path, int count) {
+    publish(topic, count);
+    awaitAccepted(path, count);
+  }
+
+  private void publish(String topic, int count) {
     Concurrently.forEach(
         tokens(0, count), _ -> sns.publish(r -> r.topicArn(topic).message("{\"text\":\"m\"}")));
+  }
+
+  private void awaitAccepted(String path, int count) {
     eventually(
         () -> assertThat(accepted.stream().filter((path + " m")::equals).count()).isEqualTo(count));
   }

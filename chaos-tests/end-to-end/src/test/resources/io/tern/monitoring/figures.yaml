@@ -388,7 +388,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, partition: "1", account: "0", resource: queue orders}
             exp_annotations:
-              summary: Partition 1 is near its maximum throughput, mostly because of queue orders. Use batches, spread a standard queue, or divide the traffic.
+              summary: Partition 1 is near its maximum throughput, mostly because of queue orders. Use batches, move a queue that Tern does not move by itself, or divide the traffic.
       - alertname: TernBacklogThrottled
         eval_time: 6m
         exp_alerts:

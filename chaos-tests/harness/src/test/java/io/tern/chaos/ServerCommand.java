@@ -70,7 +70,7 @@ public record ServerCommand(Path jar, List<String> jvmFlags) {
   }
 
   private static boolean isForJvm(String flag) {
-    return flag.startsWith(HEAP) || flag.startsWith("-D");
+    return flag.matches("-(D|X|javaagent:).*");
   }
 
   private static List<String> flagsIn(Path jvmOptions) {

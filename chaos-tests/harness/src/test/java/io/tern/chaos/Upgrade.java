@@ -55,7 +55,9 @@ public final class Upgrade {
     }
     cluster.nodes().forEach(NodeProcess::start);
     cluster.nodes().forEach(NodeProcess::awaitReady);
-    assertThat(level(cluster)).isEqualTo(FeatureLevel.newest());
+    await("the cluster has the newest level")
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> level(cluster) == FeatureLevel.newest());
   }
 
   public void useOld(NodeProcess node) {

@@ -76,6 +76,8 @@ public final class TunnelProxy implements AutoCloseable {
   public void close() throws IOException {
     listening.close();
     threads.shutdownNow();
+    // The port takes connections until the accepting thread has noticed.
+    threads.close();
   }
 
   private void accept() {

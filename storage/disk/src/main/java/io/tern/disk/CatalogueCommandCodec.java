@@ -9,6 +9,7 @@ import io.tern.proto.log.SetQueueAttributes;
 import io.tern.proto.log.TagQueue;
 import io.tern.proto.log.UntagQueue;
 import io.tern.state.Command;
+import io.tern.state.LayoutCommand;
 import io.tern.state.MembershipCommand;
 import io.tern.state.QueueId;
 import io.tern.state.TopicDefinitionCommand;
@@ -20,6 +21,7 @@ final class CatalogueCommandCodec {
   static void put(Command.CatalogueCommand command, LoggedCommand.Builder words) {
     switch (command) {
       case MembershipCommand ofNodes -> MembershipCodec.put(ofNodes, words);
+      case LayoutCommand ofLayout -> LayoutCodec.put(ofLayout, words);
       case TopicDefinitionCommand ofTopic -> TopicDefinitionCodec.put(ofTopic, words);
       case Command.CreateQueue create ->
           words.setCreateQueue(

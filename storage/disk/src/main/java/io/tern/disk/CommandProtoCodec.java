@@ -73,6 +73,9 @@ final class CommandProtoCodec {
       case TAG_QUEUE -> CatalogueCommandCodec.tag(Known.all(words.getTagQueue()));
       case UNTAG_QUEUE -> CatalogueCommandCodec.untag(Known.all(words.getUntagQueue()));
       case REPLACE_POLICY -> CatalogueCommandCodec.replace(Known.all(words.getReplacePolicy()));
+      case MOVE_QUEUE -> LayoutCodec.move(Known.all(words.getMoveQueue()));
+      case PIN_QUEUE -> LayoutCodec.pin(Known.all(words.getPinQueue()));
+      case REPORT_PART -> LayoutCodec.report(Known.all(words.getReportPart()));
       case CREATE_TOPIC -> TopicDefinitionCodec.create(Known.all(words.getCreateTopic()));
       case DELETE_TOPIC -> TopicDefinitionCodec.delete(Known.all(words.getDeleteTopic()));
       case REPLACE_TOPIC -> TopicDefinitionCodec.replace(Known.all(words.getReplaceTopic()));

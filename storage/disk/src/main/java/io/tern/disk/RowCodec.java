@@ -165,6 +165,9 @@ public final class RowCodec {
     for (PartitionId partition : definition.partitions()) {
       row.addPartitions(partition.number());
     }
+    if (definition.storedLayout() != null) {
+      row.setLayout(LayoutCodec.row(definition.layout()));
+    }
     return row.build().toByteArray();
   }
 
@@ -182,7 +185,8 @@ public final class RowCodec {
         CommonCodec.pairs(row.getAttributesList()),
         CommonCodec.pairs(row.getTagsList()),
         row.getCreatedMillis(),
-        row.getModifiedMillis());
+        row.getModifiedMillis(),
+        row.hasLayout() ? LayoutCodec.layout(row.getLayout()) : null);
   }
 
   public static <M> M parse(Parser<M> parser, ByteBuffer row, String what) {

@@ -16,6 +16,7 @@ import io.tern.state.ChosenMessage;
 import io.tern.state.Command;
 import io.tern.state.Delivery;
 import io.tern.state.EntryTime;
+import io.tern.state.LayoutCommand;
 import io.tern.state.MessageId;
 import io.tern.state.MoveTarget;
 import io.tern.state.PartitionId;
@@ -192,6 +193,11 @@ final class CodecGenerators {
         generator(in -> new Command.TagQueue(in.draw(QUEUES), in.draw(PAIRS))),
         generator(in -> new Command.UntagQueue(in.draw(QUEUES), in.draw(TEXTS.list(5)))),
         generator(in -> new Command.ReplacePolicy(in.draw(QUEUES), in.draw(TEXTS), in.draw(TEXTS))),
+        generator(in ->
+            new LayoutCommand.MoveQueue(
+                in.draw(QUEUES), in.draw(PARTITIONS.list(5)), in.draw(TEXTS), in.draw(BOOLEANS))),
+        generator(in -> new LayoutCommand.PinQueue(in.draw(QUEUES), in.draw(BOOLEANS))),
+        generator(in -> new LayoutCommand.ReportPart(in.draw(QUEUES), in.draw(BOOLEANS))),
         generator(in -> new Command.InitializeCluster(in.draw(BYTES), in.draw(INTEGERS))),
         generator(in ->
             new Command.AcceptDeliveries(

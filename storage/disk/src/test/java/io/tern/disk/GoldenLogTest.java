@@ -10,6 +10,7 @@ import io.tern.state.MachineImage;
 import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
+import io.tern.state.catalogue.PartState;
 import io.tern.state.index.IndexCache;
 import io.tern.state.partition.PartitionMachine;
 import java.io.IOException;
@@ -139,6 +140,17 @@ class GoldenLogTest {
 
     assertThat(machine.logic()).isEqualTo(35);
     assertThat(machine.hash()).isEqualTo(0x2a7c_98dd_2814_f66fL);
+  }
+
+  @Test
+  void queuesThatHaveMoved() throws IOException {
+    CatalogueMachine machine = CatalogueMachine.empty();
+    replayWithCheckpoint("logic-36-catalogue", machine);
+
+    assertThat(machine.image().queues())
+        .flatMap(queue -> queue.layout().states())
+        .contains(PartState.values());
+    assertThat(machine.hash()).isEqualTo(0xcde3_6ee3_5cb1_93d7L);
   }
 
   private void replayWithCheckpoint(String name, ReplicatedMachine machine) throws IOException {

@@ -118,7 +118,7 @@ class LeakTest {
     PartitionStore store = open();
     CatalogueMachine machine = CatalogueMachine.of(CatalogueMachine.empty().image(), store.index());
     Replica replica = new Replica(machine, store, entries);
-    replica.run(new Command.InitializeCluster(Samples.text("key"), 3));
+    replica.apply(RandomEntries.founding());
     RetainedObjects first = replica.measure();
     for (int i = 0; i < ENTRIES; i++) {
       replica.apply(entries.next(machine, store));

@@ -15,6 +15,7 @@ import io.tern.state.PartitionImage;
 import io.tern.state.RecipientChange;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
+import io.tern.state.catalogue.PartState;
 import io.tern.state.index.IndexCache;
 import io.tern.state.partition.PartitionMachine;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,7 +64,7 @@ class PairTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {5, 7})
+  @ValueSource(longs = {5, 6})
   void theCatalogue(long seed) {
     Entry initialize =
         new Entry(
@@ -79,6 +81,17 @@ class PairTest {
             Change.LogicAdvanced.class,
             Change.OutboxAppended.class,
             Change.OutboxSettled.class);
+  }
+
+  @Test
+  void aCatalogueWhoseQueuesMove() {
+    CatalogueMachine catalogue = CatalogueMachine.empty();
+
+    run(new RandomEntries(1, 1, 60_000), catalogue, RandomEntries.founding());
+
+    assertThat(catalogue.image().queues())
+        .flatMap(queue -> queue.layout().states())
+        .contains(PartState.values());
   }
 
   private void run(RandomEntries entries, ReplicatedMachine machine, Entry first) {

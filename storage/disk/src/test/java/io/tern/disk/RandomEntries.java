@@ -8,6 +8,9 @@ import io.tern.state.Command;
 import io.tern.state.Delivery;
 import io.tern.state.Entry;
 import io.tern.state.EntryTime;
+import io.tern.state.FeatureLevel;
+import io.tern.state.LayoutCommand;
+import io.tern.state.MembershipCommand;
 import io.tern.state.MoveTarget;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
@@ -16,6 +19,9 @@ import io.tern.state.ReplicatedMachine;
 import io.tern.state.Reply;
 import io.tern.state.TopicCommand;
 import io.tern.state.catalogue.CatalogueMachine;
+import io.tern.state.catalogue.NodeAddresses;
+import io.tern.state.catalogue.PeerId;
+import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.MoveRoute;
 import io.tern.state.crossing.OutboxEntry;
@@ -58,6 +64,20 @@ final class RandomEntries {
     return IntStream.range(0, families * QUEUES)
         .mapToObj(i -> new QueueId(i / QUEUES * (long) FAMILY + i % QUEUES + 1))
         .toList();
+  }
+
+  /** The first entry of a catalogue that begins at the newest level. */
+  static Entry founding() {
+    int level = FeatureLevel.newest();
+    Command node =
+        new MembershipCommand.RegisterNode(
+            new PeerId("n"), "n", "a", new NodeAddresses("p", "r", ""), level);
+    return new Entry(
+        new EntryTime(1, 1),
+        List.of(
+            new Command.InitializeCluster(Samples.text("key"), 3),
+            node,
+            new Command.AdvanceLogic(level)));
   }
 
   /** The first entry of a data partition. */
@@ -120,6 +140,9 @@ final class RandomEntries {
             case PartitionMachine partition when random.nextInt(6) == 0 ->
                 randomTopic(partition, store);
             case PartitionMachine _ -> randomMessage();
+            case CatalogueMachine catalogue
+                when FeatureLevel.MOVING_QUEUES.in(catalogue.logic()) && random.nextInt(3) == 0 ->
+                randomLayout(catalogue);
             case CatalogueMachine catalogue when random.nextInt(3) == 0 ->
                 RandomMembership.command(random, catalogue);
             default ->
@@ -289,6 +312,23 @@ final class RandomEntries {
   Command fromCatalogue(Crossing crossing) {
     OutboxEntry entry = new OutboxEntry(taken + 1, crossing);
     return new Command.AcceptDeliveries(PartitionId.CATALOGUE, taken++, List.of(entry));
+  }
+
+  /** Few queues and few destinations, so that moves come to their last step. */
+  private Command randomLayout(CatalogueMachine catalogue) {
+    QueueDefinition known = catalogue.queue(name(random.nextInt(6)));
+    QueueId queue = known == null ? new QueueId(1) : known.queue();
+    PartitionId partition = new PartitionId(1 + random.nextInt(3));
+    List<OutboxEntry> waiting = catalogue.waiting(partition, 0, Integer.MAX_VALUE);
+    return switch (random.nextInt(10)) {
+      case 0 -> new LayoutCommand.PinQueue(queue, random.nextInt(3) == 0);
+      case 1, 2 ->
+          new LayoutCommand.ReportPart(queue.part(random.nextInt(3)), random.nextBoolean());
+      case 3, 4 ->
+          new Command.SettleOutbox(partition, waiting.isEmpty() ? 0 : waiting.getLast().number());
+      default ->
+          new LayoutCommand.MoveQueue(queue, List.of(partition), "because", random.nextInt(8) == 0);
+    };
   }
 
   private static Command randomDefinition(Random random) {

@@ -4,7 +4,9 @@ import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;
 import io.tern.state.FeatureLevel;
+import io.tern.state.LayoutCommand;
 import io.tern.state.MembershipCommand;
+import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.SubscriptionId;
@@ -64,6 +66,9 @@ final class WorstDefinitions {
                 i -> new Command.TagQueue(queue(i), with(NONE, TAGS.firstKey(), i)),
                 i -> new Command.UntagQueue(queue(i), List.of(tagKey(i / EACH))),
                 i -> new Command.ReplacePolicy(queue(i), "", ""),
+                i -> new LayoutCommand.MoveQueue(queue(i), List.of(new PartitionId(1)), "", true),
+                i -> new LayoutCommand.PinQueue(queue(i), i / EACH % 2 == 0),
+                i -> new LayoutCommand.ReportPart(queue(i), true),
                 i -> createTopic(1 + i),
                 _ -> new TopicDefinitionCommand.DeleteTopic(TOPIC),
                 i ->

@@ -25,10 +25,10 @@ public final class Arn {
   private static final int ACCOUNT = 4;
   private static final int RESOURCE = 5;
   private static final Pattern OF_AWS = Pattern.compile("aws[a-z-]{0,32}");
-  private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+  private static final int WORD_CHARACTERS = 64;
+  private static final int QUEUE_CHARACTERS = 80;
+  private static final String FIFO = ".fifo";
   private static final Pattern NUMBER = Pattern.compile("[0-9]{12}");
-  private static final Pattern QUEUE =
-      Pattern.compile("[A-Za-z0-9_-]{1,75}\\.fifo|[A-Za-z0-9_-]{1,80}");
 
   private final String text;
   private final int[] colons;
@@ -67,10 +67,22 @@ public final class Arn {
     return parse("sqs", text)
         .filter(arn ->
             OF_AWS.matcher(arn.partition()).matches()
-                && WORD.matcher(arn.region()).matches()
-                && WORD.matcher(arn.account()).matches()
-                && QUEUE.matcher(arn.resource()).matches())
+                && isWord(arn.region(), WORD_CHARACTERS, 0)
+                && isWord(arn.account(), WORD_CHARACTERS, 0)
+                && isWord(arn.resource(), QUEUE_CHARACTERS, isFifo(text) ? FIFO.length() : 0))
         .map(arn -> new QueueName(arn.account(), arn.resource()));
+  }
+
+  /** Whether it has only letters, digits, hyphens and underscores before its suffix, and some. */
+  private static boolean isWord(String part, int mostCharacters, int suffixCharacters) {
+    int end = part.length() - suffixCharacters;
+    for (int i = 0; i < end; i++) {
+      char c = part.charAt(i);
+      if (c > 'z' || !(Character.isLetterOrDigit(c) || c == '-' || c == '_')) {
+        return false;
+      }
+    }
+    return end > 0 && part.length() <= mostCharacters;
   }
 
   /** The queue that a redrive policy names: only account and name count there. */
@@ -109,7 +121,7 @@ public final class Arn {
 
   /** Whether the ARN, or the name, is of a FIFO topic or queue. */
   public static boolean isFifo(String arnOrName) {
-    return arnOrName.endsWith(".fifo");
+    return arnOrName.endsWith(FIFO);
   }
 
   /** Writes one. */

@@ -1,6 +1,7 @@
 package io.tern.state;
 
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueueLayout;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.ServiceCrossing;
 import io.tern.state.crossing.TopicCrossing;
@@ -263,6 +264,11 @@ public final class ChangeHash {
     strings(definition.attributes());
     strings(definition.tags());
     mix(definition.createdMillis(), definition.modifiedMillis());
+    QueueLayout layout = definition.storedLayout();
+    if (layout != null) {
+      layout.states().forEach(state -> mix(state.name().hashCode()));
+      mix(layout.isPinned() ? 1 : 0, layout.reason().hashCode(), layout.movedMillis());
+    }
   }
 
   private void settings(QueueSettings settings) {

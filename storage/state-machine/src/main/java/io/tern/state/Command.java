@@ -37,6 +37,7 @@ public sealed interface Command {
           UntagQueue,
           ReplacePolicy,
           InitializeCluster,
+          LayoutCommand,
           MembershipCommand,
           TopicDefinitionCommand {}
 

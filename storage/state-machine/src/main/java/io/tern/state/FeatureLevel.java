@@ -102,7 +102,11 @@ public enum FeatureLevel {
       "2027-01-06",
       "Moves are bounded in bytes and wait while disks are full. TakeOut takes messages in flight and records their source."
           + " Waiting endpoint events have a common limit, and a removal names the nodes that must stay."
-          + " A subscription can have a chosen ID, and any number of deliveries in flight.");
+          + " A subscription can have a chosen ID, and any number of deliveries in flight."),
+  MOVING_QUEUES(
+      36,
+      "2027-01-08",
+      "New queues and topics share few partitions, and standard queues move between partitions.");
 
   /**
    * The level of the previous release. A leader raises a lower one before it does anything else, so

@@ -57,7 +57,7 @@ public enum MemoryPressure {
         || switch (command) {
           case Command.SendMessage _, TopicCommand.Publish _ -> false;
           case Command.CreateQueue _, Command.SetQueueAttributes _ -> false;
-          case Command.TagQueue _, Command.ReplacePolicy _ -> false;
+          case Command.TagQueue _, Command.ReplacePolicy _, LayoutCommand.MoveQueue _ -> false;
           case TopicDefinitionCommand c -> isReduction(c);
           case TopicCommand.AdvanceReplay _ -> this != CRITICAL;
           case Command.AdvanceMoveTask _, Command.StartMoveTask _ -> this != CRITICAL;

@@ -22,6 +22,7 @@ public record RuleSet(int level) {
               Optional.of(FeatureLevel.AUTOMATIC_PARTITIONS);
           case MembershipCommand.AddPartitions _, MembershipCommand.RecordPlacement _ ->
               Optional.of(FeatureLevel.MOVING_REPLICAS);
+          case LayoutCommand _ -> Optional.of(FeatureLevel.MOVING_QUEUES);
           case TopicDefinitionCommand.SealSecret _ -> Optional.of(FeatureLevel.ACCESS);
           case TopicDefinitionCommand.ChangeResources _ -> Optional.of(FeatureLevel.IAM);
           case TopicDefinitionCommand.PutResource put -> levelOf(put.key().kind());
@@ -157,6 +158,13 @@ public record RuleSet(int level) {
   /** Whether the catalogue records if the number of partitions follows the nodes. */
   public boolean recordsPartitionChoice() {
     return has(FeatureLevel.AUTOMATIC_PARTITIONS);
+  }
+
+  /**
+   * Whether new queues and topics share few partitions, unless an operator has fixed their number.
+   */
+  public boolean packsQueues() {
+    return has(FeatureLevel.MOVING_QUEUES);
   }
 
   public boolean recordsQueueRegions() {

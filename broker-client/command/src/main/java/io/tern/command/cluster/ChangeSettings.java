@@ -50,7 +50,7 @@ public final class ChangeSettings implements Callable<Integer> {
       paramLabel = "N",
       description =
           "A fixed number of data partitions, which cannot be reduced and no longer follows the"
-              + " nodes. Existing queues stay where they are.")
+              + " nodes. Queues are then distributed evenly instead of packed into few partitions.")
   private @Nullable Integer partitions;
 
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();

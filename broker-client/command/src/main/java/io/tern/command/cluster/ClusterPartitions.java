@@ -12,6 +12,7 @@ import picocli.CommandLine;
     name = "partitions",
     description = {
       "Lists the partitions with their leaders, replicas and numbers of queues.",
+      "Unless the number of partitions is fixed, it also shows which of them new queues go to.",
       "LAG is the number of log entries by which the slowest replica is behind the fastest."
     },
     footer = "  tern cluster partitions --output json")

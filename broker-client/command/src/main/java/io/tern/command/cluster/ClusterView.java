@@ -249,7 +249,16 @@ final class ClusterView {
     Table table =
         new Table(
             List.of("PARTITION", "LEADER", "TERM", "QUEUES", "LAG", "REPLICAS", "MOVE"), rows);
-    return Answer.of(table, "no partitions", Value.fields().with("partitions", values));
+    List<Integer> packed = cluster.getPackedPartitionsList();
+    String hint =
+        "New queues and topics go to partition "
+            + String.join(" or ", packed.stream().map(String::valueOf).toList())
+            + ".";
+    return Answer.of(table, "no partitions", Value.fields().with("partitions", values))
+        .and(
+            packed.isEmpty() ? List.of() : List.of("", hint),
+            "packedPartitions",
+            packed.stream().map(Value.Whole::new).toList());
   }
 
   private static Value value(Partition partition, long number) {

@@ -32,6 +32,9 @@ import picocli.CommandLine;
       "  tern queue peek failed --max 1000 --output json"
     })
 public final class PeekMessages implements Callable<Integer> {
+  /** The upper bits of a peeked message's number name its part. */
+  private static final int PART_SHIFT = 56;
+
   private final Console console;
 
   @CommandLine.Parameters(paramLabel = "NAME", description = "The name of the queue.")
@@ -107,7 +110,9 @@ public final class PeekMessages implements Callable<Integer> {
                       .build());
       for (PeekedMessage message : page.getMessagesList()) {
         ReceivedMessage printed = new ReceivedMessage(message.getMessage());
-        items.item(printed.lines(state(message)), value(message, printed));
+        Value.Fields value = value(message, printed);
+        long part = message.getNumber() >>> PART_SHIFT;
+        items.item(printed.lines(state(message)), part == 0 ? value : value.with("part", part));
         beyond = message.getNumber();
         shown++;
       }
@@ -134,7 +139,7 @@ public final class PeekMessages implements Callable<Integer> {
   static Value.Fields value(PeekedMessage message, ReceivedMessage printed) {
     return printed
         .value()
-        .with("number", message.getNumber())
+        .with("number", message.getNumber() & ((1L << PART_SHIFT) - 1))
         .with("state", message.getState().name())
         .with("hiddenMillis", message.getHiddenMillis());
   }

@@ -18,6 +18,7 @@ import io.tern.support.rpc.TopicNames;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine;
 
 /** {@code tern queue search}. */
@@ -126,10 +127,18 @@ public final class SearchMessages implements Callable<Integer> {
   }
 
   private void searchQueue(Session session, String url, ItemStream items) throws IOException {
-    parts = 1;
     try {
-      for (int part = 0; part < parts; part++) {
-        search(session, BrowseMessagesRequest.newBuilder().setQueueUrl(url).setPart(part), items);
+      BrowseMessagesResult first = count(session, request(url, 0));
+      parts = first.getParts();
+      if (parts == 1 && first.getTotal() == 0) {
+        return;
+      }
+      List<Integer> oldestFirst =
+          first.getActivePartsCount() == 0
+              ? IntStream.range(0, parts).boxed().toList()
+              : first.getActivePartsList();
+      for (int part : newest ? oldestFirst.reversed() : oldestFirst) {
+        search(session, request(url, part), items);
       }
     } catch (StatusRuntimeException refusal) {
       // The list has queues that the caller may not read, and one may have been deleted since.
@@ -141,13 +150,21 @@ public final class SearchMessages implements Callable<Integer> {
     }
   }
 
+  private static BrowseMessagesRequest.Builder request(String url, int part) {
+    return BrowseMessagesRequest.newBuilder().setQueueUrl(url).setPart(part);
+  }
+
+  /** Asks for the size of a part and the parts of the queue, and reads one message at most. */
+  private static BrowseMessagesResult count(Session session, BrowseMessagesRequest.Builder part) {
+    return session.console().browseMessages(part.addNumbers(1).setPreviewBytes(1).build());
+  }
+
   /** Goes through one part; when enough are found already, it only counts its messages. */
   private void search(Session session, BrowseMessagesRequest.Builder request, ItemStream items)
       throws IOException {
     BrowseMessagesResult page;
     if (found == max) {
-      page = session.console().browseMessages(request.addNumbers(1).setPreviewBytes(1).build());
-      parts = page.getParts();
+      page = count(session, request);
       total += page.getTotal();
       stopped |= page.getTotal() > 0;
       return;
@@ -156,7 +173,6 @@ public final class SearchMessages implements Callable<Integer> {
     do {
       request.setMaxMessages(Math.min(max - found, CommandLimits.PEEK_PAGE));
       page = session.console().browseMessages(request.build());
-      parts = page.getParts();
       lookedAt += page.getLookedAt();
       for (BrowsedMessage message : page.getMessagesList()) {
         show(message, QueueNames.of(request.getQueueUrl()), request.getPart(), items);

@@ -35,8 +35,7 @@ final class SelectedMessages {
       names = "--part",
       paramLabel = "N",
       description =
-          "For a queue that is spread over several partitions: the part that tern queue"
-              + " search shows.")
+          "For a queue that is spread or has moved: the part that tern queue search shows.")
   private @Nullable Integer part;
 
   @CommandLine.Option(
@@ -77,7 +76,8 @@ final class SelectedMessages {
             .setPreviewBytes(1)
             .build();
     if (session.console().browseMessages(look).getParts() > 1) {
-      throw CommandFailure.usage("queue \"" + name + "\" is in several partitions: give --part");
+      throw CommandFailure.usage(
+          "queue \"" + name + "\" has several parts: give the --part that tern queue search shows");
     }
     return 0;
   }

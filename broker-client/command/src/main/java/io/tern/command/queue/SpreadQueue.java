@@ -15,7 +15,8 @@ import picocli.CommandLine;
     name = "spread",
     description = {
       "Spreads a standard queue over several partitions to increase its throughput.",
-      "Clients still see a single queue. You cannot reduce the number of partitions later."
+      "Clients still see a single queue. You cannot reduce the number of partitions later, and"
+          + " Tern no longer moves or widens the queue by itself."
           + " A FIFO queue can only be spread when you create it: tern queue create NAME.fifo"
           + " --high-throughput --partitions N."
     },

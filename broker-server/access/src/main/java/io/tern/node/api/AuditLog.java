@@ -40,7 +40,7 @@ public final class AuditLog {
 
   /** Fields that say what a call is about whose rights name none. */
   private static final List<String> TARGETS =
-      List.of("name", "node_id", "mode", "role_arn", "reader");
+      List.of("name", "node_id", "mode", "role_arn", "reader", "queue_url");
 
   private static final String CALL = "operation={} target={} caller={} result={} key={}";
   private static final String CALL_FOR_ROLE =

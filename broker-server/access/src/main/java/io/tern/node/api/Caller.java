@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param trace the request as a trace shows it
  * @param userAgentAcceptsHtml whether a browser asks: somebody has clicked on a link
  * @param home where everything after an asynchronous step runs; never the apply thread
- * @param gone completed when the caller's connection ends before the answer
+ * @param gone completed when the caller's connection ends, or the answer has been sent
  */
 public record Caller(
     Identity identity,

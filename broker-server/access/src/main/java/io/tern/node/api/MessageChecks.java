@@ -1,8 +1,11 @@
 package io.tern.node.api;
 
 import static io.tern.node.api.Replies.invalid;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.proto.sqs.MessageAttributeValue;
+import io.tern.protocols.ByteScan;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
@@ -28,80 +31,48 @@ public final class MessageChecks {
   private static final BigDecimal GREATEST_NUMBER = new BigDecimal("1e126");
   private static final BigDecimal LEAST_NUMBER = new BigDecimal("1e-128");
 
-  /** What can be wrong with the characters of a text. */
-  private static final int ILLEGAL = -1;
-
   /** Most bytes of UTF-8 that one char can become. */
   private static final long CHAR_BYTES = 3;
 
   private MessageChecks() {}
 
   /**
-   * Checks the body and gives its length in UTF-8 bytes.
+   * Checks the characters of a body.
    *
-   * @throws TernException MISSING_PARAMETER or INVALID_MESSAGE_CONTENTS
+   * @param utf8 the same body, encoded
+   * @throws TernException INVALID_MESSAGE_CONTENTS
    */
-  public static int bodyBytes(String body) {
-    if (body.isEmpty()) {
-      throw new TernException(
-          ErrorCode.MISSING_PARAMETER, "The request must contain the parameter MessageBody.");
-    }
-    int bytes = textBytes(body);
-    if (bytes == ILLEGAL) {
+  public static void checkBody(String body, byte[] utf8) {
+    if (!isPermitted(body, utf8)) {
       throw new TernException(
           ErrorCode.INVALID_MESSAGE_CONTENTS,
           "Invalid binary character was found in the message body, the set of allowed characters"
               + " is #x9 | #xA | #xD | #x20 to #xD7FF | #xE000 to #xFFFD | #x10000 to #x10FFFF");
     }
-    return bytes;
   }
 
   /** The same text, or a copy with U+FFFD for each character that a message may not have. */
   public static String permitted(String text) {
-    return textBytes(text) == ILLEGAL ? FORBIDDEN.matcher(text).replaceAll("\uFFFD") : text;
+    return isPermitted(text, text.getBytes(UTF_8))
+        ? text
+        : FORBIDDEN.matcher(text).replaceAll("\uFFFD");
   }
 
-  /** UTF-8 length of a text of permitted characters, or ILLEGAL. */
-  private static int textBytes(String text) {
-    int bytes = printableAscii(text);
-    for (int i = bytes; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c >= 0x20 && c < 0x80) {
-        bytes++;
-      } else if (c < 0x20) {
-        if (c != '\t' && c != '\n' && c != '\r') {
-          return ILLEGAL;
-        }
-        bytes++;
-      } else if (c < 0x800) {
-        bytes += 2;
-      } else if (Character.isHighSurrogate(c)) {
-        if (i + 1 == text.length() || !Character.isLowSurrogate(text.charAt(i + 1))) {
-          return ILLEGAL;
-        }
-        i++;
-        bytes += 4;
-      } else if (Character.isLowSurrogate(c) || c > 0xFFFD) {
-        return ILLEGAL;
-      } else {
-        bytes += 3;
+  /** Whether a message may have every character of this valid UTF-8. */
+  public static boolean isPermitted(byte[] utf8) {
+    for (int i = 0; (i = ByteScan.nextControlOr(utf8, i, 0xef, 0xef)) < utf8.length; i++) {
+      byte b = utf8[i];
+      if (b < 0 ? ByteScan.isNoncharacter(utf8, i) : b != '\t' && b != '\n' && b != '\r') {
+        return false;
       }
     }
-    return bytes;
+    return true;
   }
 
-  /**
-   * How long the text is so from its beginning; most are to their end. A copy is read three times
-   * as fast as the text itself.
-   */
-  private static int printableAscii(String text) {
-    char[] chars = text.toCharArray();
-    for (int i = 0; i < chars.length; i++) {
-      if (chars[i] < 0x20 || chars[i] >= 0x80) {
-        return i;
-      }
-    }
-    return chars.length;
+  /** Encoding has turned any lone surrogate into a question mark. */
+  private static boolean isPermitted(String text, byte[] utf8) {
+    return isPermitted(utf8)
+        && (new String(utf8, ISO_8859_1).indexOf('?') < 0 || text.equals(new String(utf8, UTF_8)));
   }
 
   /**
@@ -206,12 +177,7 @@ public final class MessageChecks {
   }
 
   private static int utf8Bytes(String text) {
-    int bytes = 0;
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      bytes += c < 0x80 ? 1 : c < 0x800 || Character.isSurrogate(c) ? 2 : 3;
-    }
-    return bytes;
+    return text.getBytes(UTF_8).length;
   }
 
   /** Whether senders may not use this name for an attribute. A topic can still deliver it. */
@@ -283,8 +249,8 @@ public final class MessageChecks {
     if (text.isEmpty() || value.hasBinaryValue()) {
       throw emptyValue(kind, name, base);
     }
-    int bytes = textBytes(text);
-    if (bytes == ILLEGAL) {
+    byte[] utf8 = text.getBytes(UTF_8);
+    if (!isPermitted(text, utf8)) {
       throw invalid(
           "Message ("
               + kind
@@ -297,7 +263,7 @@ public final class MessageChecks {
       throw invalid(
           "Can't cast the value of message (" + kind + ") attribute '" + name + "' to a number.");
     }
-    return bytes;
+    return utf8.length;
   }
 
   private static boolean isNumber(String text) {

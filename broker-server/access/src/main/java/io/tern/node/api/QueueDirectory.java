@@ -31,6 +31,9 @@ import java.util.regex.Pattern;
  * another node a moment ago, so a miss passes a barrier and looks again.
  */
 public final class QueueDirectory {
+  /** How long {@link #recent} waits for the catalogue. */
+  private static final long RECENT_MILLIS = 2_000;
+
   private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");
   private static final Pattern QUEUE_ARN =
       Pattern.compile("arn:[a-z-]+:sqs:([\\w-]+):[\\w-]+:[\\w.-]+");
@@ -193,8 +196,9 @@ public final class QueueDirectory {
    */
   public CompletableFuture<Optional<PartitionId>> locate(Caller caller, String queueUrl) {
     return find(caller, named(caller, queueUrl))
-        .thenApply(queue ->
-            queue.parts() == 1 ? Optional.of(queue.partition()) : Optional.<PartitionId>empty());
+        .thenApply(QueueDefinition::openParts)
+        .thenApply(
+            open -> open.size() == 1 ? Optional.of(open.getFirst().partition()) : Optional.empty());
   }
 
   /** Runs an operation on the queue, see {@link NameLookup#use}. */
@@ -207,6 +211,15 @@ public final class QueueDirectory {
   /** The definition, certain to see every change acknowledged before now on any node. */
   public CompletableFuture<QueueDefinition> fresh(Caller caller, QueueName name) {
     return lookup(caller, name).fresh();
+  }
+
+  /** The same, but while the catalogue has no leader, this node's mirror has to do. */
+  public CompletableFuture<QueueDefinition> recent(Caller caller, QueueName name) {
+    CompletableFuture<Boolean> caughtUp =
+        upToDate(caller)
+            .handle((_, failure) -> failure == null)
+            .completeOnTimeout(false, RECENT_MILLIS, TimeUnit.MILLISECONDS);
+    return caller.bringHome(caughtUp).thenCompose(_ -> find(caller, name));
   }
 
   private NameLookup<QueueDefinition> lookup(Caller caller, QueueName name) {

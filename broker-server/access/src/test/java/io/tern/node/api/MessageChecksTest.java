@@ -17,17 +17,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a message may hold: the alphabet, names, types, numbers. */
 class MessageChecksTest {
 
-  @ParameterizedTest
-  @ValueSource(strings = {"a", "\t\n\r", "gr\u00fcn", "\u20ac", "\ud83d\ude00 emoji", "\uFFFD"})
-  void aLegalBodyHasItsLengthInUtf8(String body) {
-    assertThat(MessageChecks.bodyBytes(body))
-        .isEqualTo(body.getBytes(StandardCharsets.UTF_8).length);
+  /** The check reads eight bytes at a time, so each character is tried at each offset. */
+  @Test
+  void everyCharacterIsPermittedOrReplacedAsAwsSays() {
+    for (int c = 0; c <= 0x1_0000; c++) {
+      boolean isLegal =
+          c < ' '
+              ? "\t\n\r".indexOf(c) >= 0
+              : c < 0xD800 || (c >= 0xE000 && c != 0xFFFE && c != 0xFFFF);
+      for (int offset = 0; offset < 10; offset++) {
+        String before = "a\nbcdefghi".substring(0, offset);
+        String after = offset % 2 == 0 ? "" : " \uFFFD eight more?";
+        assertThat(MessageChecks.permitted(before + Character.toString(c) + after))
+            .isEqualTo(before + Character.toString(isLegal ? c : 0xFFFD) + after);
+      }
+    }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"\u0000", "a\u0008", "\uFFFE", "\uFFFF", "\ud800", "\udc00x", "x\ud83d"})
   void anIllegalCharacterIsInvalidContents(String body) {
-    assertThatThrownBy(() -> MessageChecks.bodyBytes(body))
+    assertThatThrownBy(() -> MessageChecks.checkBody(body, body.getBytes(StandardCharsets.UTF_8)))
         .isInstanceOfSatisfying(
             TernException.class,
             mistake -> assertThat(mistake.code()).isEqualTo(ErrorCode.INVALID_MESSAGE_CONTENTS));

@@ -3,6 +3,7 @@ package io.tern.node.encryption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.tern.node.access.RoleSession;
 import io.tern.node.access.SessionClaims;
 import io.tern.node.access.SessionTokens;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeyringTest {
   private static final Bytes SEALING_KEY = Bytes.of(new byte[32]);
   private static final MessageContent MESSAGE =
-      MessageContent.newBuilder().setIdHigh(1).setBody("tea").build();
+      MessageContent.newBuilder().setIdHigh(1).setBodyUtf8(ByteString.copyFromUtf8("tea")).build();
 
   private final MasterKey master = LocalKey.parse("A".repeat(43)).orElseThrow();
   private final Keyring keyring = new Keyring();

@@ -189,7 +189,7 @@ enum Alert {
               5,
               "partition {partition}",
               "Partition {partition} is near its maximum throughput, mostly because of {resource}.",
-              "Use batches, spread a standard queue with \"tern queue spread\", or divide the traffic among more queues or topics."),
+              "Tern moves standard queues by itself if cores are idle. Use batches, move a pinned or dead-letter queue with \"tern queue place\", or divide the traffic of a FIFO queue or a topic."),
           new AlertRule(
               "TernResourceFailing",
               MeterName.RESOURCE_FAILING,

@@ -7,7 +7,6 @@ import io.tern.proto.console.CareReason;
 import io.tern.proto.console.QueueFigures;
 import io.tern.proto.console.Severity;
 import io.tern.proto.readings.PartReading;
-import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.RedrivePolicy;
@@ -80,9 +79,7 @@ record CallerView(
             .setForSubscriptions(!whole.facts().sender().isEmpty())
             .setOnlyForSubscriptions(row.facts().onlyForDeliveries())
             .setTakesDeadLetters(row.facts().takesDeadLetters());
-    for (PartitionId partition : row.queue().partitions().subList(0, row.queue().parts())) {
-      figures.addPartitions(partition.number());
-    }
+    row.queue().activeParts().forEach(part -> figures.addPartitions(part.partition().number()));
     if (row.severity() != Severity.WELL) {
       figures.addAllReasons(reasons(row));
       if (reading.hasRedelivered() && !may("sqs:ReceiveMessage", row.queue())) {

@@ -6,6 +6,7 @@ import io.tern.proto.readings.PartReading;
 import io.tern.proto.readings.Reading;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueuePart;
 import io.tern.state.limits.StatsLimits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -149,8 +150,8 @@ final class QueueTable {
   /** Where a reading was cut, a part that it does not name may have anything. */
   private boolean isKnown(QueueDefinition queue, int partsOfCut) {
     int needed = 0;
-    for (int index = queue.parts() - 1; index >= 0; index--) {
-      int partition = queue.partitions().get(index).number();
+    for (QueuePart part : queue.activeParts()) {
+      int partition = part.partition().number();
       if (!origin.readings().containsKey(partition)) {
         return false;
       }

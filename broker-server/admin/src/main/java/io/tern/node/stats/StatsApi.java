@@ -213,6 +213,9 @@ public final class StatsApi {
               return GetSeriesResult.newBuilder()
                   .setQueue(figures)
                   .setEncrypted(isEncrypted())
+                  .setPinned(queue.layout().isPinned())
+                  .setMovedMillis(queue.layout().movedMillis())
+                  .setMoveReason(queue.layout().reason())
                   .addAllClients(clients(past))
                   .setSeries(
                       ofDay

@@ -127,7 +127,7 @@ record TypeView<D extends Resource>(
   }
 
   String name(D resource) {
-    return type.work() == null ? resource.displayName() : described(resource).getName();
+    return type.work() == null ? resource.displayName() : type.work().name(resource);
   }
 
   private boolean allows(String action, String arn) {
@@ -152,7 +152,7 @@ record TypeView<D extends Resource>(
             .setType(type.names().type())
             .setNoun(type.names().noun())
             .setArn(resource.arn())
-            .setName(resource.displayName());
+            .setName(name(resource));
     if (type.work() != null) {
       type.work().describe(resource, summary.setItem(type.work().item()));
     }

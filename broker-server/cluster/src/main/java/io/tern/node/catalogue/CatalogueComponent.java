@@ -4,8 +4,10 @@ import io.tern.node.partition.LeaderComponent;
 import io.tern.node.partition.LeaderTask;
 import io.tern.node.partition.LeaderTerm;
 import io.tern.state.Command;
+import io.tern.state.MembershipCommand.AddPartitions;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -13,8 +15,10 @@ import java.util.function.Supplier;
  * definitions while memory is short.
  *
  * @param founding what a cluster that this node founds agrees on
+ * @param fixesPartitions whether the operator has chosen the number of partitions
  */
-public record CatalogueComponent(Supplier<Command.InitializeCluster> founding)
+public record CatalogueComponent(
+    Supplier<Command.InitializeCluster> founding, boolean fixesPartitions)
     implements LeaderComponent {
 
   @Override
@@ -22,18 +26,24 @@ public record CatalogueComponent(Supplier<Command.InitializeCluster> founding)
     if (term.partition().isCatalogue()) {
       // A definition is in force, and its caller answered, when its crossing is settled.
       term.relay().settleAtOnce();
-      term.add(new Duty(term, founding));
+      term.add(new Duty(term, founding, fixesPartitions));
       term.add(new CatalogueAdmission(term.admission()::pressure));
       term.add(new OptOutQuota(term));
     }
   }
 
-  private record Duty(LeaderTerm term, Supplier<Command.InitializeCluster> founding)
+  private record Duty(
+      LeaderTerm term, Supplier<Command.InitializeCluster> founding, boolean fixesPartitions)
       implements LeaderTask {
     @Override
     public void begin(ReplicatedMachine machine) {
       if (((CatalogueMachine) machine).dataPartitions() == 0) {
-        var _ = term.submit(founding.get());
+        Command.InitializeCluster initialize = founding.get();
+        // In one entry, because the choice decides where the very first queue goes.
+        var _ =
+            term.execute(
+                List.of(
+                    initialize, new AddPartitions(initialize.dataPartitions(), !fixesPartitions)));
       }
     }
   }

@@ -54,6 +54,7 @@ public final class CatalogueMirror {
       new ConcurrentSkipListMap<>();
   private final DeadLetterSources deadLetterSources = new DeadLetterSources(byName::containsKey);
   private final QueueSpread spread = new QueueSpread();
+  private final MovedQueues moved = new MovedQueues();
   private final SettledOutboxes outboxes = new SettledOutboxes();
 
   private final AtomicLong queueChanges = new AtomicLong();
@@ -136,6 +137,16 @@ public final class CatalogueMirror {
 
   public Optional<QueueDefinition> find(QueueName name) {
     return Optional.ofNullable(byName.get(name));
+  }
+
+  /** The newest version of a definition that was found earlier; that one if the queue is gone. */
+  public QueueDefinition newest(QueueDefinition queue) {
+    QueueDefinition known = byName.get(queue.name());
+    return known != null && known.queue().equals(queue.queue()) ? known : queue;
+  }
+
+  public MovedQueues movedQueues() {
+    return moved;
   }
 
   /** Queues of the account whose names begin with the prefix, by name, after the one given. */
@@ -329,6 +340,7 @@ public final class CatalogueMirror {
     deadLetterSources.replace(before, definition);
     spread.replace(before, definition);
     queueChanges.incrementAndGet();
+    moved.replace(before, definition);
   }
 
   private void undefine(QueueName name) {
@@ -336,6 +348,7 @@ public final class CatalogueMirror {
     deadLetterSources.replace(before, null);
     spread.replace(before, null);
     queueChanges.incrementAndGet();
+    moved.replace(before, null);
   }
 
   private void load(CatalogueImage image) {

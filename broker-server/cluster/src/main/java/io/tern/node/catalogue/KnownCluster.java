@@ -1,13 +1,16 @@
 package io.tern.node.catalogue;
 
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.DataPartitions;
 import io.tern.state.catalogue.FeatureGate;
 import io.tern.state.catalogue.MembershipView;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
+import io.tern.state.catalogue.PartitionChoice;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
+import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.placement.PlacementLimits;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,6 +39,22 @@ public record KnownCluster(MembershipView membership, int firstPartitions, int l
   /** The data partitions that can be used, in order. */
   public List<PartitionId> existing() {
     return DataPartitions.existing(membership, firstPartitions);
+  }
+
+  /** Whether new queues and topics share few partitions. */
+  public boolean packsQueues() {
+    return FeatureLevel.MOVING_QUEUES.in(logic)
+        && membership.settings().partitions() != PartitionChoice.FIXED;
+  }
+
+  /**
+   * The partition whose leader runs the mappings and links of a queue. Their calls have limits for
+   * each node, so they are spread even where the queues are packed. A move does not change it.
+   */
+  public PartitionId runnerOf(QueueDefinition queue) {
+    return packsQueues()
+        ? new PartitionId(1 + Math.floorMod(queue.queue().number(), firstPartitions))
+        : queue.partition();
   }
 
   /** The highest number among the {@link #existing} partitions, which are created in order. */

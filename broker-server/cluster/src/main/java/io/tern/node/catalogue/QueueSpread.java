@@ -22,10 +22,10 @@ final class QueueSpread {
       ofAccounts.computeIfPresent(before.name().account(), (_, had) -> had == 1 ? null : had - 1);
     }
     if (before != null) {
-      before.partitions().forEach(partition -> queues.merge(partition, -1L, Long::sum));
+      before.usedPartitions().forEach(partition -> queues.merge(partition, -1L, Long::sum));
     }
     if (after != null) {
-      after.partitions().forEach(partition -> queues.merge(partition, 1L, Long::sum));
+      after.usedPartitions().forEach(partition -> queues.merge(partition, 1L, Long::sum));
     }
   }
 

@@ -31,6 +31,7 @@ public final class CapacityGauge {
   private final StreamStorage streams;
   private final NodeMemory memory;
   private volatile NodeCapacity last;
+  private volatile Cores cores = Cores.UNKNOWN;
 
   public CapacityGauge(RaftNode raft, Path data, StreamStorage streams, NodeMemory memory) {
     this.raft = raft;
@@ -49,8 +50,13 @@ public final class CapacityGauge {
     return last;
   }
 
-  /** Reads the sizes of the disk and of the open replicas of data partitions. */
+  public Cores cores() {
+    return cores;
+  }
+
+  /** Reads the use of the cores, and the sizes of the disk and of the open data replicas. */
   public void measure() {
+    cores = Cores.measure();
     SortedMap<PartitionId, Footprint> held = new TreeMap<>();
     long streamBytes = 0;
     for (PartitionId partition : raft.partitions()) {

@@ -12,6 +12,7 @@ import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.NodeDefinition;
 import io.tern.state.catalogue.NodeState;
+import io.tern.state.catalogue.PackedPartitions;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.support.Version;
@@ -47,6 +48,7 @@ public final class ClusterReport {
       Function<PeerId, CompletableFuture<List<ReplicaStatus>>> standing,
       Function<PartitionId, Optional<String>> leader,
       ToLongFunction<PartitionId> queues,
+      Supplier<PackedPartitions> packed,
       Supplier<BackupStatus> backups,
       Supplier<List<LogReader>> logReaders,
       Predicate<PeerId> isStalled) {}
@@ -144,6 +146,10 @@ public final class ClusterReport {
             .addAllPartitionsLackingReplicas(
                 cluster.lackingReplicas().stream().map(PartitionId::number).toList())
             .addAllPartitions(partitions.all());
+    if (cluster.packsQueues()) {
+      result.addAllPackedPartitions(
+          sources.packed().get().usable().stream().map(PartitionId::number).sorted().toList());
+    }
     int supported = cluster.supportedLogic(Set.of());
     if (config.lifecycle().manualFinalize() && supported > cluster.logic()) {
       result.setPendingLogic(supported);

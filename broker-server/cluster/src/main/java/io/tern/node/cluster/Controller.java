@@ -42,6 +42,7 @@ final class Controller {
   private final LeaderBalancer leaders;
   private final LoadMonitor loads;
   private final PartitionGrowth growth;
+  private final QueueBalancer queues;
 
   /**
    * What a controller works with.
@@ -71,6 +72,7 @@ final class Controller {
     this.cluster = ports.mirror()::cluster;
     this.loads = new LoadMonitor(ports);
     this.growth = new PartitionGrowth(ports);
+    this.queues = new QueueBalancer(ports);
     this.watch = new NodeMonitor(ports.work(), ports.clock());
     this.firstMembers = new FirstMembers(ports.configured(), ports.sender());
     this.levels = new FeatureLevels(ports.sender(), ports.lifecycle().manualFinalize());
@@ -102,12 +104,15 @@ final class Controller {
             watch.health(placements),
             loads.weights(watch.loads()),
             watch.capacities());
-    loads.record(PlacementPlanner.crowded(view, PlacementLimits.DEFAULT));
+    List<PartitionId> crowded = PlacementPlanner.crowded(view, PlacementLimits.DEFAULT);
+    loads.record(crowded);
     growth.round(known, view);
+    List<PlacementStep> plan = PlacementPlanner.plan(view, PlacementLimits.DEFAULT);
+    queues.round(known, view, crowded, watch, plan.isEmpty());
     repairs.round(placements, watch, steps::concern);
     leftovers.round(known, watch);
     steps.carryOut(
-        PlacementPlanner.plan(view, PlacementLimits.DEFAULT).stream()
+        plan.stream()
             .filter(step -> !repairs.concern(step.before().partition()))
             .map(step -> needsNoWork(known, step) ? recorded(step) : step)
             .toList());

@@ -3,6 +3,7 @@ package io.tern.node.cluster;
 import io.tern.node.config.WallClock;
 import io.tern.node.raft.ReplicaStatus;
 import io.tern.node.raft.ReplicaStatus.Role;
+import io.tern.proto.cluster.PartitionTraffic;
 import io.tern.state.PartitionId;
 import io.tern.state.catalogue.PeerId;
 import io.tern.state.catalogue.Placement;
@@ -41,6 +42,7 @@ final class NodeMonitor {
     private long askedNanos;
     private boolean heard;
     private @Nullable NodeCapacity capacity;
+    private Cores cores = Cores.UNKNOWN;
 
     /** Of the last answer, or of the first question before there was one. */
     private long sinceNanos;
@@ -79,6 +81,7 @@ final class NodeMonitor {
       node.before = node.replicas;
       node.replicas = new TreeMap<>();
       node.capacity = question.resultNow().capacity();
+      node.cores = question.resultNow().cores();
       question
           .resultNow()
           .replicas()
@@ -168,17 +171,37 @@ final class NodeMonitor {
     return leaders;
   }
 
-  /** The load of each data partition that has a leader, as that one reports it. */
-  SortedMap<PartitionId, Long> loads() {
-    SortedMap<PartitionId, Long> loads = new TreeMap<>();
+  /** The traffic of each data partition that has a leader, as that one reports it. */
+  SortedMap<PartitionId, PartitionTraffic> traffic() {
+    SortedMap<PartitionId, PartitionTraffic> traffic = new TreeMap<>();
     leaders()
         .forEach((partition, leader) -> {
           ReplicaStatus leading = replicas(partition).get(leader);
           if (leading != null && !partition.isCatalogue()) {
-            loads.put(partition, leading.traffic().getLoad());
+            traffic.put(partition, leading.traffic());
           }
         });
+    return traffic;
+  }
+
+  SortedMap<PartitionId, Long> loads() {
+    SortedMap<PartitionId, Long> loads = new TreeMap<>();
+    traffic().forEach((partition, traffic) -> loads.put(partition, traffic.getLoad()));
     return loads;
+  }
+
+  Cores cores(@Nullable PeerId peer) {
+    Watched node = peer == null ? null : nodes.get(peer);
+    return node == null ? Cores.UNKNOWN : node.cores;
+  }
+
+  /** The cores of the smallest node that has told them; 0 if none has. */
+  int fewestCores() {
+    return nodes.values().stream()
+        .mapToInt(node -> node.cores.count())
+        .filter(count -> count > 0)
+        .min()
+        .orElse(0);
   }
 
   /** What each node last reported about its room. */

@@ -10,4 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param capacity null from a node of version 0.3.0 or older
  */
-public record NodeStatus(List<ReplicaStatus> replicas, @Nullable NodeCapacity capacity) {}
+public record NodeStatus(
+    List<ReplicaStatus> replicas, @Nullable NodeCapacity capacity, Cores cores) {
+
+  public NodeStatus(List<ReplicaStatus> replicas, @Nullable NodeCapacity capacity) {
+    this(replicas, capacity, Cores.UNKNOWN);
+  }
+}

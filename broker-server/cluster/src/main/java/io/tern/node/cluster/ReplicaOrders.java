@@ -143,7 +143,9 @@ public final class ReplicaOrders {
     NodeStatus node = status();
     ReplicasDescribed.Builder described =
         ReplicasDescribed.newBuilder()
-            .addAllReplicas(node.replicas().stream().map(ReplicaOrders::replica).toList());
+            .addAllReplicas(node.replicas().stream().map(ReplicaOrders::replica).toList())
+            .setCores(node.cores().count())
+            .setIdleCores(node.cores().idle());
     NodeCapacity capacity = node.capacity();
     if (capacity != null) {
       described.setCapacity(CapacityCodec.encode(capacity));
@@ -177,7 +179,8 @@ public final class ReplicaOrders {
   static NodeStatus status(ReplicasDescribed described) {
     return new NodeStatus(
         described.getReplicasList().stream().map(ReplicaOrders::status).toList(),
-        described.hasCapacity() ? CapacityCodec.decode(described.getCapacity()) : null);
+        described.hasCapacity() ? CapacityCodec.decode(described.getCapacity()) : null,
+        new Cores(described.getCores(), described.getIdleCores()));
   }
 
   private static ReplicaStatus status(PeerReplica replica) {

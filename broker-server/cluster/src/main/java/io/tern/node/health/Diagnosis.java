@@ -2,6 +2,7 @@ package io.tern.node.health;
 
 import io.tern.proto.peer.HealthReport;
 import io.tern.state.limits.HealthLimits;
+import io.tern.state.limits.Limits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -120,13 +121,21 @@ record Diagnosis(
               case STUCK_DISK, STUCK_LOOP, STUCK_WORKER, SLOW_DISK ->
                   peer.getDelayMillis() * HealthLimits.SLOWER_FACTOR < problem.millis();
               case UNREACHABLE ->
-                  !peer.getCutOff() && peer.getDelayMillis() < HealthLimits.STALL_MILLIS;
+                  !peer.getCutOff() && peer.getDelayMillis() < acceptedDelayMillis(problem);
               case BROKEN_LINK ->
                   hasFewerBrokenLinks(peer)
                       && !peer.getCutOff()
                       && peer.getDelayMillis() < HealthLimits.STALL_MILLIS;
               case OUTDATED -> peer.getCatalogueIndex() > own.getCatalogueIndex();
             });
+  }
+
+  /** A leader that stays cut off serves nobody, so in time a slow node is the better leader. */
+  private static long acceptedDelayMillis(Problem cutOff) {
+    return Math.clamp(
+        cutOff.millis() / HealthLimits.SLOWER_FACTOR,
+        HealthLimits.STALL_MILLIS,
+        Limits.ROUTE_MILLIS);
   }
 
   private boolean hasFewerBrokenLinks(HealthReport peer) {

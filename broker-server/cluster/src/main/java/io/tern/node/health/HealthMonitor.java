@@ -66,14 +66,20 @@ final class HealthMonitor {
     failingPeers = peers.failing(self, nowMillis);
     Links links = peers.links(self, groups);
     Optional<Problem> separation = links.cutOff();
+    long overloadMillis = toleranceMillis(nowMillis);
+    // Under overload, every node seems cut off for moments, and none would be a successor.
+    boolean isCutOff =
+        separation
+            .filter(problem -> problem.millis() * HealthLimits.SLOWER_FACTOR >= overloadMillis)
+            .isPresent();
     HealthReport.Builder own =
         describe(problems, links.brokenMillis().size(), nowMillis)
-            .setCutOff(cutOff.with(separation.isPresent() ? 1 : 0, nowMillis) > 0)
+            .setCutOff(cutOff.with(isCutOff ? 1 : 0, nowMillis) > 0)
             .setCatalogueIndex(catalogueIndex(replicas));
     separation.or(() -> links.unexplained(this::isSick)).ifPresent(problems::add);
     // A node that starts is cold, and the others have yet to reconnect.
     long toleranceMillis =
-        Math.max(toleranceMillis(nowMillis), hasCaughtUp ? 0 : HealthLimits.LONG_STALL_MILLIS);
+        Math.max(overloadMillis, hasCaughtUp ? 0 : HealthLimits.LONG_STALL_MILLIS);
     problems.removeIf(
         problem -> !problem.symptom().isOfDisk() && problem.millis() < toleranceMillis);
     // A node that is cut off needs to know at once whether the others are too.

@@ -138,6 +138,48 @@ class HealthMonitorTest {
   }
 
   @Test
+  void aNodeThatStaysCutOffGivesWayToNodesThatAreShortOfCpu() {
+    on(
+        3,
+        (cluster, cutOff, others) -> {
+          for (int turn = 0; turn < 12; turn++) {
+            if (turn == 2) {
+              others.forEach(other -> cluster.cut(other, cutOff, PEER_PORT));
+            }
+            others.forEach(other -> other.isLoopBlocked = true);
+            cluster.run(4_000);
+            others.forEach(other -> other.isLoopBlocked = false);
+            cluster.run(50);
+          }
+          assertThat(cutOff.successors).isNotEmpty();
+          assertThat(others).noneMatch(Node::hasGivenWay);
+        });
+  }
+
+  @Test
+  void slowCallsBetweenItsSuccessorsDoNotKeepACutOffNodeInPlace() {
+    on(
+        3,
+        (cluster, cutOff, others) -> {
+          for (int turn = 0; turn < 14; turn++) {
+            if (turn >= 2) {
+              others.forEach(other -> cluster.cut(other, cutOff, PEER_PORT));
+            }
+            cluster.cut(others.getFirst(), others.getLast(), PEER_PORT);
+            cluster.cut(others.getLast(), others.getFirst(), PEER_PORT);
+            others.forEach(other -> other.isLoopBlocked = true);
+            cluster.run(3_000);
+            cluster.reconnect(others.getFirst(), others.getLast(), PEER_PORT);
+            cluster.reconnect(others.getLast(), others.getFirst(), PEER_PORT);
+            others.forEach(other -> other.isLoopBlocked = false);
+            cluster.run(1_000);
+          }
+          assertThat(cutOff.successors).isNotEmpty();
+          assertThat(others).noneMatch(Node::hasGivenWay);
+        });
+  }
+
+  @Test
   void aNodeWithoutTheCatalogueBecomesOutdated() {
     on(
         1,

@@ -65,6 +65,10 @@ final class SimulatedNodes {
     cut.add(new Link(from, to, port));
   }
 
+  void reconnect(Node from, Node to, int port) {
+    cut.remove(new Link(from, to, port));
+  }
+
   void reconnect() {
     cut.clear();
   }

@@ -109,7 +109,7 @@ public record HeapBudget(long heapBytes) {
     return ConnectionLimits.SMALL_REQUEST_BYTES_HELD + Math.max(heapBytes / 16, 16 * MEBIBYTE);
   }
 
-  /** Large answers with records or items that clients have not read yet; at least one fits. */
+  /** Large answers of one kind that clients have not read yet. */
   public long unreadAnswerBytes() {
     return ConnectionLimits.SMALL_REQUEST_BYTES_HELD + Math.max(heapBytes / 8, 32 * MEBIBYTE);
   }

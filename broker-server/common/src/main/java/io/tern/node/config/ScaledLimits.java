@@ -10,7 +10,14 @@ public final class ScaledLimits {
   private static final long INDEX_CACHE_BYTES =
       Long.getLong("tern.test.indexCacheBytes", Long.MAX_VALUE);
 
+  private static final int PLANNER_SPEED = Integer.getInteger("tern.test.plannerSpeed", 1);
+
   private ScaledLimits() {}
+
+  /** A time as the planner of queues sees it, whose clock a test can make run faster. */
+  public static long ofPlannerTime(long millis) {
+    return millis * PLANNER_SPEED;
+  }
 
   /** Nodes may differ in this one. */
   public static long ofIndexCache(long bytes) {

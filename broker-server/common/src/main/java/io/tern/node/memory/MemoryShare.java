@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -38,13 +39,29 @@ public final class MemoryShare {
   /** One request for bytes, which is waiting, granted or released. */
   static final class Claim {
     final CompletableFuture<Void> granted = new CompletableFuture<>();
-    private final List<Quota> quotas;
+    private final Function<DeliveryHealth.State, List<Quota>> quotasOfState;
+    private final Supplier<DeliveryHealth.State> health;
+    private DeliveryHealth.State state;
+    private List<Quota> quotas;
     volatile long bytes;
     private boolean isHeld;
 
-    private Claim(List<Quota> quotas, long bytes) {
-      this.quotas = quotas;
+    private Claim(
+        String user, String destination, Supplier<DeliveryHealth.State> health, long bytes) {
+      this.quotasOfState = each -> quotas(user, destination, each);
+      this.health = health;
+      this.state = health.get();
+      this.quotas = quotasOfState.apply(state);
       this.bytes = bytes;
+    }
+
+    /** A user whose other call has succeeded meanwhile no longer waits behind those that hang. */
+    private void followHealth() {
+      DeliveryHealth.State now = health.get();
+      if (now != state) {
+        state = now;
+        quotas = quotasOfState.apply(now);
+      }
     }
 
     boolean isSmall() {
@@ -97,7 +114,7 @@ public final class MemoryShare {
    */
   public <T> CompletableFuture<T> run(
       String user, String kind, long bytes, Executor home, Supplier<CompletableFuture<T>> work) {
-    Claim claim = claim(user, kind, DeliveryHealth.State.HEALTHY, bytes);
+    Claim claim = claim(user, kind, () -> DeliveryHealth.State.HEALTHY, bytes);
     CompletableFuture<Void> room =
         claim.granted.isDone()
             ? claim.granted
@@ -145,19 +162,21 @@ public final class MemoryShare {
     return limitBytes * quarters / 4 * 3 / 4;
   }
 
-  Claim claim(String user, String destination, DeliveryHealth.State state, long bytes) {
+  /** Narrowest first. */
+  private static List<Quota> quotas(String user, String destination, DeliveryHealth.State state) {
     Quota own = new Quota("user " + user, 1);
     String peers = state + " " + destination;
-    List<Quota> narrowestFirst =
-        switch (state) {
-          case HEALTHY -> List.of(own, new Quota(peers, 2), ALL);
-          case UNKNOWN -> List.of(own, new Quota(peers, 1), NOT_HEALTHY, ALL);
-          case FAILING -> List.of(own, new Quota(peers, 1), FAILING, NOT_HEALTHY, ALL);
-        };
+    return switch (state) {
+      case HEALTHY -> List.of(own, new Quota(peers, 2), ALL);
+      case UNKNOWN -> List.of(own, new Quota(peers, 1), NOT_HEALTHY, ALL);
+      case FAILING -> List.of(own, new Quota(peers, 1), FAILING, NOT_HEALTHY, ALL);
+    };
+  }
 
-    Claim claim = new Claim(narrowestFirst, charge(bytes));
+  Claim claim(String user, String destination, Supplier<DeliveryHealth.State> health, long bytes) {
+    Claim claim = new Claim(user, destination, health, charge(bytes));
     synchronized (this) {
-      if (state == DeliveryHealth.State.UNKNOWN) {
+      if (claim.state == DeliveryHealth.State.UNKNOWN) {
         // A new connector must not wait until hundreds of older ones have run into their timeouts.
         claimsLike(claim).waiting.addFirst(claim);
       } else {
@@ -208,7 +227,8 @@ public final class MemoryShare {
     return claim.isSmall() ? small : large;
   }
 
-  private void grant() {
+  /** Admits the waiting claims that have room, by their users' present health. */
+  void grant() {
     List<Claim> granted = new ArrayList<>();
     synchronized (this) {
       Set<Quota> neededByLarge = admit(large, Set.of(), granted);
@@ -224,6 +244,7 @@ public final class MemoryShare {
     Set<Quota> full = new HashSet<>();
     for (Iterator<Claim> each = claims.waiting.iterator(); each.hasNext(); ) {
       Claim claim = each.next();
+      claim.followHealth();
       boolean hasRoom = true;
       for (Quota quota : claim.quotas) {
         if (full.contains(quota) || !fits(claim, quota, neededByLarge.contains(quota))) {

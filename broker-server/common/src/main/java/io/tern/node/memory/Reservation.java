@@ -90,10 +90,10 @@ public final class Reservation implements AutoCloseable {
         close();
         return false;
       }
-      if (asked != DeliveryHealth.State.HEALTHY && health.state() == DeliveryHealth.State.HEALTHY) {
-        // Another batch has succeeded, so this one need not wait behind connectors that hang.
-        close();
-        return reserve(bytes, keepsWaiting);
+      if (health.state() != asked) {
+        // Another batch may have succeeded without giving back any memory.
+        asked = health.state();
+        share.grant();
       }
     }
     return true;
@@ -124,7 +124,7 @@ public final class Reservation implements AutoCloseable {
 
   private MemoryShare.Claim replace(long bytes) {
     close();
-    MemoryShare.Claim next = share.claim(user, destination, health.state(), bytes);
+    MemoryShare.Claim next = share.claim(user, destination, health::state, bytes);
     claim.set(next);
     return next;
   }

@@ -2,10 +2,8 @@ package io.tern.node.secrets;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
-import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.content.NotificationContent;
@@ -62,11 +60,6 @@ public final class EncryptedMessages {
 
   public MessageContent ofQueue(Bytes stored) {
     return parse(MessageContent.parser(), opened(OF_QUEUE, stored.array()));
-  }
-
-  /** The fields of a queue's message as bytes, for who needs little of a long body. */
-  public UnknownFieldSet fieldsOfQueue(Bytes stored) {
-    return parse(Empty.parser(), opened(OF_QUEUE, stored.array())).getUnknownFields();
   }
 
   public TopicMessage ofTopic(Bytes stored) {

@@ -55,6 +55,21 @@ class MemoryShareTest {
   }
 
   @Test
+  void aWaitingRequestLeavesTheHangingOnesBehindWhenAnEarlierCallEnds() {
+    DeliveryHealth health = new DeliveryHealth();
+    Reservation earlier = own("works", health);
+    assertThat(earlier.tryReserve(1_000)).isTrue();
+    assertThat(granted(i -> own("unknown" + i, unknown))).isEqualTo(18);
+    CompletableFuture<Void> next = own("works", health).request(MIB);
+    assertThat(next).isNotDone();
+
+    health.succeeded();
+    earlier.close();
+
+    assertThat(next).isDone();
+  }
+
+  @Test
   void oneUserAndOneDestinationGetOnlyAPart() {
     assertThat(granted(_ -> own("one", healthy))).isEqualTo(6);
     assertThat(granted(i -> share.reservation("failing" + i, "store", failing))).isEqualTo(6);

@@ -203,13 +203,18 @@ final class Exchange {
   }
 
   private void answer(WireResponse wire) {
-    if (!answered && largeAnswers != null && largeAnswers.takes(request, wire.content())) {
+    if (!answered && largeAnswers != null && largeAnswers.takes(wire.content())) {
       largeAnswers
-          .admit(request, wire.content(), home, ended)
+          .admit(request, wire.content(), home, this::sent)
           .ifPresentOrElse(transfer -> send(wire, transfer), this::refuseAnswer);
     } else if (writeHead(wire)) {
-      var _ = request.response().end(buffer(wire.content())).onComplete(written -> ended.run());
+      var _ = request.response().end(buffer(wire.content())).onComplete(written -> sent());
     }
+  }
+
+  private void sent() {
+    gone.complete(null);
+    ended.run();
   }
 
   private void send(WireResponse wire, LargeAnswers.Transfer transfer) {
@@ -245,7 +250,7 @@ final class Exchange {
     release();
     HttpServerResponse response = request.response();
     if (response.closed() || response.ended()) {
-      ended.run();
+      sent();
       return false;
     }
     response.setStatusCode(wire.status());

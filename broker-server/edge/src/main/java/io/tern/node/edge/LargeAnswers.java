@@ -4,6 +4,7 @@ import io.tern.node.config.HeapBudget;
 import io.tern.node.config.WallClock;
 import io.tern.protocols.WireBody;
 import io.tern.protocols.WireCodec;
+import io.tern.state.limits.ConnectionLimits;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -13,29 +14,31 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Sends the large answers of a port that carry a stream's records or a table's items. Those that
- * clients have not read yet share a budget, and one whose client has stopped reading is aborted
- * when another needs its room. Answers of other services are never refused here: a receive has
- * already hidden its messages.
+ * Sends the large answers of a port. Those that clients have not read yet share a budget, and one
+ * whose client has stopped reading is aborted when another needs its room.
  */
 final class LargeAnswers {
   /** Small enough to stay in the processor's cache on its way to the socket. */
   private static final int SLICE_BYTES = 128 * 1_024;
 
   private final WireCodec codec;
-  private final BodyBudget unread;
+  private final long budgetBytes = HeapBudget.ofThisNode().unreadAnswerBytes();
+  private final BodyBudget ofBulkReads;
+
+  /**
+   * Bulk reads must not displace the answer to a receive, which has already hidden its messages.
+   */
+  private final BodyBudget ofOthers;
 
   LargeAnswers(WireCodec codec, WallClock clock) {
     this.codec = codec;
-    this.unread = new BodyBudget(clock, HeapBudget.ofThisNode().unreadAnswerBytes());
+    this.ofBulkReads = new BodyBudget(clock, budgetBytes);
+    this.ofOthers = new BodyBudget(clock, budgetBytes);
   }
 
   /** Whether this class sends that answer. */
-  boolean takes(HttpServerRequest request, WireBody body) {
-    if (body.length() <= SLICE_BYTES) {
-      return false;
-    }
-    return codec.protocolOf(EarlyErrors.head(request)).hasLargeAnswers();
+  boolean takes(WireBody body) {
+    return body.length() > SLICE_BYTES;
   }
 
   /**
@@ -45,8 +48,12 @@ final class LargeAnswers {
    */
   Optional<Transfer> admit(
       HttpServerRequest request, WireBody body, Executor home, Runnable ended) {
+    BodyBudget unread =
+        codec.protocolOf(EarlyErrors.head(request)).readsBulk() ? ofBulkReads : ofOthers;
     BodyBudget.Upload held = unread.begin(() -> home.execute(() -> HttpEvents.abort(request)));
-    int bytes = body.memoryBytes() + SLICE_BYTES;
+    // An answer that is larger than the budget is sent when no other is.
+    long mostBytes = budgetBytes - ConnectionLimits.SMALL_REQUEST_BYTES_HELD;
+    int bytes = (int) Math.min(body.memoryBytes() + SLICE_BYTES, mostBytes);
     if (held.comes(0, bytes, bytes)) {
       return Optional.of(new Transfer(request.response(), body, held, ended));
     }

@@ -115,6 +115,7 @@ public final class LocalChannel extends Channel {
     @SuppressWarnings("unchecked") // A handler answers with the type of its method.
     private void answer(@Nullable Message result, @Nullable Throwable failure) {
       Listener<A> answers = Objects.requireNonNull(listener);
+      gone.complete(null);
       if (failure == null) {
         answers.onMessage((A) Objects.requireNonNull(result));
         answers.onClose(Status.OK, new Metadata());

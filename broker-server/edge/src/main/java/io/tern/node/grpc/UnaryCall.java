@@ -153,6 +153,11 @@ final class UnaryCall<Q extends Message, A extends Message> extends ServerCall.L
   }
 
   @Override
+  public void onComplete() {
+    gone.complete(null);
+  }
+
+  @Override
   public void onCancel() {
     ended = true;
     gone.complete(null);

@@ -11,6 +11,7 @@ import io.tern.state.EntryTime;
 import io.tern.state.Reply;
 import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.WaitingRoom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -205,7 +206,7 @@ public final class CommandBatcher implements AutoCloseable {
     waitingCallers.incrementAndGet();
     int count = waitingCommands.addAndGet(commands.count());
     long bytes = waitingBytes.addAndGet(commands.entryBytes());
-    if (count > Limits.WAITING_COMMANDS || bytes > Limits.WAITING_BYTES) {
+    if (WaitingRoom.refuses(commands.entryBytes(), count, bytes)) {
       forget(commands);
       commands.failed(RaftFailure.unavailable("Too many commands are waiting for this partition"));
       return;

@@ -1,15 +1,19 @@
 package io.tern.node.partition;
 
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * The polls of this node's clients that wait, here or at another leader. A node that leaves ends
  * them early, so that no client is cut off while it waits. Used by {@link PartitionRouter}.
  */
+@SuppressWarnings({"UndefinedEquals", "CollectionUndefinedEquality"}) // That very future is meant.
 final class OpenWaits {
-  private final Set<CompletableFuture<Void>> open = ConcurrentHashMap.newKeySet();
+  /** The question of each. */
+  private final Map<CompletableFuture<Void>, Object> open = new ConcurrentHashMap<>();
+
   private volatile long longestMillis = Long.MAX_VALUE;
 
   /** How long a poll may wait that asks for so long. */
@@ -18,10 +22,10 @@ final class OpenWaits {
   }
 
   /** Done when this poll should wait no longer. */
-  CompletableFuture<Void> begin(long waitMillis) {
+  CompletableFuture<Void> begin(long waitMillis, Object question) {
     CompletableFuture<Void> enough = new CompletableFuture<>();
     if (waitMillis > 0) {
-      open.add(enough);
+      open.put(enough, question);
       if (waitMillis > longestMillis) {
         enough.complete(null);
       }
@@ -29,7 +33,6 @@ final class OpenWaits {
     return enough;
   }
 
-  @SuppressWarnings("CollectionUndefinedEquality") // That very future is meant.
   void ended(CompletableFuture<Void> enough) {
     open.remove(enough);
   }
@@ -37,10 +40,14 @@ final class OpenWaits {
   /** Ends all waits; from now on they are that long at most. */
   void shorten(long toMillis) {
     longestMillis = toMillis;
-    endAll();
+    end(_ -> true);
   }
 
-  void endAll() {
-    open.forEach(enough -> enough.complete(null));
+  void end(Predicate<Object> questions) {
+    open.forEach((enough, question) -> {
+      if (questions.test(question)) {
+        enough.complete(null);
+      }
+    });
   }
 }

@@ -19,29 +19,11 @@ final class OutboxLane {
   private boolean complained;
   private int failures;
 
-  /** The newest crossing that somebody waits for. */
-  private long urgentNumber;
-
-  /** The last crossing of the newest load. */
-  private long loadedNumber;
-
-  /** Entries of the log that brought crossings since the newest load was taken. */
-  private int newEntries;
-
-  private boolean loadWasOfSeveralEntries;
-  private boolean gathers;
-
-  void append(OutboxEntry entry, boolean mayGather) {
+  void append(OutboxEntry entry) {
     if (entry.number() > lastNumber) {
       lastNumber = entry.number();
-      urgentNumber = mayGather ? urgentNumber : lastNumber;
       waiting.add(new OutboxEntry(entry.number(), entry.crossing().withoutRow()));
     }
-  }
-
-  /** An entry of the log has appended all that it had. */
-  void entryEnded() {
-    newEntries++;
   }
 
   /** What has arrived waits no more. */
@@ -55,26 +37,13 @@ final class OutboxLane {
     return waiting.size();
   }
 
-  /**
-   * The next entries; the lane is busy with them until it is freed. Empty when it already is, or
-   * gathers.
-   */
+  /** The next entries; the lane is busy with them until it is freed. Empty when it already is. */
   List<OutboxEntry> takeLoad() {
-    if (busy || waiting.isEmpty() || (gathers && !isPressed())) {
+    if (busy || waiting.isEmpty()) {
       return List.of();
     }
-    List<OutboxEntry> load = waiting.stream().limit(Limits.CROSSINGS_PER_CALL).toList();
     busy = true;
-    loadedNumber = load.getLast().number();
-    loadWasOfSeveralEntries = newEntries > 1;
-    newEntries = 0;
-    return load;
-  }
-
-  /** A call would be full, or the last one was, or somebody waits. */
-  private boolean isPressed() {
-    return waiting.size() >= Limits.CROSSINGS_PER_CALL
-        || waiting.element().number() <= Math.max(urgentNumber, loadedNumber);
+    return waiting.stream().limit(Limits.CROSSINGS_PER_CALL).toList();
   }
 
   void free() {
@@ -86,20 +55,6 @@ final class OutboxLane {
     busy = false;
     complained = false;
     failures = 0;
-  }
-
-  /**
-   * After a call: begins to gather if crossings come faster than calls go. Whoever is told true
-   * ends it.
-   */
-  boolean beginGathering() {
-    boolean begins = !gathers && (newEntries > 0 || loadWasOfSeveralEntries);
-    gathers |= begins;
-    return begins;
-  }
-
-  void endGathering() {
-    gathers = false;
   }
 
   /** How long to wait this time; longer at each failure in a row. */

@@ -27,11 +27,6 @@ final class OutboxLoader {
     kinds.add(payload);
   }
 
-  boolean mayGather(Crossing crossing) {
-    OutboxPayload payload = owner(crossing);
-    return payload != null && payload.mayGather();
-  }
-
   /** All of these entries, whole, if memory has them and they are small; otherwise none. */
   List<OutboxEntry> recall(PartitionId destination, List<OutboxEntry> entries) {
     List<OutboxEntry> load =

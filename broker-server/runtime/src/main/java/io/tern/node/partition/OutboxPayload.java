@@ -16,11 +16,6 @@ public interface OutboxPayload {
 
   boolean owns(Crossing crossing);
 
-  /** Whether nobody waits for it, so that a steady stream of it may be gathered into few calls. */
-  default boolean mayGather() {
-    return false;
-  }
-
   /** From memory, quickly and on any thread; empty when it must be read. */
   default Optional<Whole> recall(PartitionId destination, OutboxEntry entry) {
     return Optional.empty();

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * order. Calls may be lost or repeated: the destination's inbox takes each number once. Lives for a
  * term.
  *
- * <p>A lone crossing goes at once; a steady stream is gathered, for each call is an entry at its
- * destination. The lane does not wait for the outbox to be settled: that rides in a later entry.
+ * <p>What comes during a call shares the next one, which begins at once. The lane does not wait for
+ * the outbox to be settled: that rides in a later entry.
  *
  * <p>While a backup holds it, it begins nothing between partitions: it carries nothing more, and
  * forgets nothing that arrived.
@@ -74,7 +73,7 @@ public final class OutboxRelay {
   public void begin(PartitionId destination, List<OutboxEntry> waiting) {
     synchronized (this) {
       OutboxLane lane = lane(destination);
-      waiting.forEach(entry -> lane.append(entry, false));
+      waiting.forEach(lane::append);
     }
     carryNext(destination);
   }
@@ -96,15 +95,12 @@ public final class OutboxRelay {
       }
     }
     for (PartitionId destination : destinations) {
-      synchronized (this) {
-        lane(destination).entryEnded();
-      }
       carryNext(destination);
     }
   }
 
   private synchronized void append(PartitionId destination, long number, Crossing crossing) {
-    lane(destination).append(new OutboxEntry(number, crossing), loader.mayGather(crossing));
+    lane(destination).append(new OutboxEntry(number, crossing));
   }
 
   /** How many crossings wait for that destination. */
@@ -214,7 +210,6 @@ public final class OutboxRelay {
   }
 
   private void arrived(PartitionId destination, long upTo) {
-    boolean gathers;
     synchronized (this) {
       OutboxLane lane = lane(destination);
       if (closed || isHeld(destination)) {
@@ -223,12 +218,8 @@ public final class OutboxRelay {
         return;
       }
       lane.arrived(upTo);
-      gathers = lane.beginGathering();
     }
     settle(new Command.SettleOutbox(destination, upTo));
-    if (gathers) {
-      later(ClusterLimits.GATHER_MILLIS, destination, OutboxLane::endGathering);
-    }
     carryNext(destination);
   }
 
@@ -259,15 +250,11 @@ public final class OutboxRelay {
       }
       millis = lane(destination).nextPauseMillis();
     }
-    later(millis, destination, OutboxLane::free);
-  }
-
-  private void later(long millis, PartitionId destination, Consumer<OutboxLane> step) {
     alarm.after(
         millis,
         () -> {
           synchronized (this) {
-            step.accept(lane(destination));
+            lane(destination).free();
           }
           carryNext(destination);
         });

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -183,7 +184,7 @@ public final class PartitionRouter implements CommandSender {
         () ->
             question.waiting(
                 Math.max(0, TimeUnit.NANOSECONDS.toMillis(untilNanos - clock.monotonicNanos())));
-    CompletableFuture<Void> enough = waits.begin(waitMillis);
+    CompletableFuture<Void> enough = waits.begin(waitMillis, question);
     Consumer<CompletableFuture<A>> abandon =
         attempt -> {
           enough.complete(null);
@@ -207,7 +208,12 @@ public final class PartitionRouter implements CommandSender {
 
   /** Answers the polls that wait, with what there is. Later ones wait as usual. */
   public void endWaits() {
-    waits.endAll();
+    waits.end(_ -> true);
+  }
+
+  /** The same for the polls with these questions. */
+  public void endWaits(Predicate<Object> questions) {
+    waits.end(questions);
   }
 
   private <Q, A> Call<A> asking(

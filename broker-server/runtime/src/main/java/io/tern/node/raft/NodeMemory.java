@@ -26,6 +26,7 @@ public final class NodeMemory {
   private final AtomicLong held = new AtomicLong();
   private final AtomicInteger replicas = new AtomicInteger();
   private volatile Map<DefinitionKind, Long> definitions = Map.of();
+  private volatile long catalogueBytes;
   private volatile boolean heapIsFull;
 
   /** Nothing is held yet. */
@@ -64,6 +65,7 @@ public final class NodeMemory {
     public void holds(ReplicatedMachine machine) {
       if (machine instanceof CatalogueMachine catalogue) {
         definitions = catalogue.definitionBytes();
+        catalogueBytes = catalogue.heldBytes();
       }
       holds(machine.heldBytes());
     }
@@ -126,9 +128,14 @@ public final class NodeMemory {
     return shares.recentMessageBytes();
   }
 
-  /** The capacity of one replica's cache of index rows. */
-  public long indexCacheBytes() {
-    return ScaledLimits.ofIndexCache(shares.indexCacheBytes() / Math.max(1, replicas.get()));
+  /**
+   * The capacity of one replica's cache of index rows. Half of the node's is shared evenly, and the
+   * rest by what the data partitions hold, because one of them may have all queues.
+   */
+  public long indexCacheBytes(long heldByReplica) {
+    double ofData = Math.max(1, Math.max(heldByReplica, held.get() - catalogueBytes));
+    double share = (1.0 / Math.max(1, replicas.get()) + heldByReplica / ofData) / 2;
+    return ScaledLimits.ofIndexCache((long) (shares.indexCacheBytes() * share));
   }
 
   /** What all replicas hold. */

@@ -278,6 +278,21 @@ class CommandBatcherTest {
   }
 
   @Test
+  void large_messages_that_are_refused_leave_room_for_small_ones() throws Exception {
+    holdBoth();
+    for (int bytes : new int[] {1_000_000, Limits.SMALL_REQUEST_BYTES}) {
+      CompletableFuture<Reply> last;
+      do {
+        last = batcher.submit(send(bytes));
+      } while (!last.isDone());
+      assertThat(kindOf(last)).isEqualTo(RaftFailure.Kind.UNAVAILABLE);
+    }
+    for (int i = 0; i < 1_000; i++) {
+      assertThat(batcher.submit(send(1_000))).isNotDone();
+    }
+  }
+
+  @Test
   void the_end_of_the_term_refuses_what_waits_and_leaves_the_rest_to_the_log() throws Exception {
     CompletableFuture<Reply> inFlight = batcher.submit(send(10));
     Log.Submitted one = log.take();

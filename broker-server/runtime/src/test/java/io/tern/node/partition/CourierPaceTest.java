@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Test;
 /** When a relay calls and when it settles. Its timer stands still until a test lets it go. */
 class CourierPaceTest {
   private static final PartitionId FAR = new PartitionId(2);
-  private static final Crossing PATIENT = new Crossing.RemoveQueue(new QueueId(1));
-  private static final Crossing URGENT = new Crossing.RemoveQueue(new QueueId(2));
+  private static final Crossing CROSSING = new Crossing.RemoveQueue(new QueueId(1));
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final CompletableFuture<Void> time = new CompletableFuture<>();
@@ -62,37 +61,27 @@ class CourierPaceTest {
   @Test
   void loneCrossingsGoAtOnceThoughNothingIsSettledYet() {
     for (int i = 0; i < 3; i++) {
-      entry(PATIENT, 10);
+      entry(CROSSING, 10);
       take(10);
     }
     assertThat(own.waiting()).isEqualTo(3);
   }
 
   @Test
-  void aSteadyStreamIsGatheredForAWhile() {
-    gather();
-    entry(PATIENT, 1);
-    assertThat(far.waiting()).isZero();
-
-    time.complete(null);
-    await().until(() -> far.waiting() == 1);
-    take(2);
-  }
-
-  @Test
-  void whatIsFullOrAwaitedIsNotHeldBack() {
-    gather();
-    entry(URGENT, 1);
-    take(2);
-    entry(PATIENT, Limits.CROSSINGS_PER_CALL);
+  void whatComesDuringACallSharesTheNextOneWithoutADelay() {
+    entry(CROSSING, 1);
+    entry(CROSSING, 1);
+    entry(CROSSING, Limits.CROSSINGS_PER_CALL);
+    take(1);
     take(Limits.CROSSINGS_PER_CALL);
+    take(1);
   }
 
   @Test
   void duringAHoldOnlyWhatArrivedBeforeItIsSettled() {
-    entry(PATIENT, 1);
+    entry(CROSSING, 1);
     take(1);
-    entry(PATIENT, 1);
+    entry(CROSSING, 1);
     relay.hold();
     take(1);
     own.fail(RaftFailure.unavailable("full"));
@@ -101,13 +90,6 @@ class CourierPaceTest {
     time.complete(null);
     await().until(() -> own.waiting() == 1);
     assertThat(own.next()).isEqualTo(new Command.SettleOutbox(FAR, 1));
-  }
-
-  /** A second crossing comes while the first is under way. */
-  private void gather() {
-    entry(PATIENT, 1);
-    entry(PATIENT, 1);
-    take(1);
   }
 
   private void entry(Crossing crossing, int count) {
@@ -126,17 +108,12 @@ class CourierPaceTest {
   private record InMemory() implements OutboxPayload {
     @Override
     public boolean owns(Crossing crossing) {
-      return crossing.equals(PATIENT);
-    }
-
-    @Override
-    public boolean mayGather() {
-      return true;
+      return crossing.equals(CROSSING);
     }
 
     @Override
     public Optional<Whole> recall(PartitionId destination, OutboxEntry entry) {
-      return Optional.of(new Whole(PATIENT, 0));
+      return Optional.of(new Whole(CROSSING, 0));
     }
 
     @Override

@@ -11,8 +11,8 @@ class OpenWaitsTest {
 
   @Test
   void aNodeThatLeavesEndsItsWaitsAndAllowsShortOnesOnly() {
-    CompletableFuture<Void> waiting = waits.begin(waits.allowed(20_000));
-    CompletableFuture<Void> over = waits.begin(waits.allowed(20_000));
+    CompletableFuture<Void> waiting = waits.begin(waits.allowed(20_000), "question");
+    CompletableFuture<Void> over = waits.begin(waits.allowed(20_000), "question");
     waits.ended(over);
     assertThat(waiting).isNotDone();
 
@@ -21,7 +21,7 @@ class OpenWaitsTest {
     assertThat(waiting).isDone();
     assertThat(over).isNotDone();
     assertThat(waits.allowed(20_000)).isEqualTo(1_000);
-    assertThat(waits.begin(waits.allowed(20_000))).isNotDone();
-    assertThat(waits.begin(20_000)).as("allowed before, begun after").isDone();
+    assertThat(waits.begin(waits.allowed(20_000), "question")).isNotDone();
+    assertThat(waits.begin(20_000, "question")).as("allowed before, begun after").isDone();
   }
 }

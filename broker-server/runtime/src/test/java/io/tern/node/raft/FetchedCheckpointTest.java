@@ -74,8 +74,11 @@ class FetchedCheckpointTest {
       }
 
       TestNode back = startFetching(cluster, late.id);
-      first.raft().handovers().transfer(PARTITION, second.id).join();
-      until(second::leads);
+      // The leader may step down meanwhile, because the late follower makes no progress.
+      until(() -> {
+        first.raft().handovers().transfer(PARTITION, second.id).handle((_, _) -> true).join();
+        return second.leads();
+      });
       cluster.stop(first);
       arrival.complete(null);
 

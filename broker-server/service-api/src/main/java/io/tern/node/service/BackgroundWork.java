@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * What the resources of one type do without a request, such as delivering records. It makes them
  * connectors, which the topology, the overview and the alerts show. No method may block.
  */
-public interface BackgroundWork<D> extends Routes<D> {
+public interface BackgroundWork<D extends Resource> extends Routes<D> {
   /** The resources of all accounts and regions. */
   List<D> all();
 
@@ -25,7 +25,12 @@ public interface BackgroundWork<D> extends Routes<D> {
     return true;
   }
 
-  /** Adds details, without secrets. It may change the name. */
+  /** What lists show, search and sort by. */
+  default String name(D resource) {
+    return resource.displayName();
+  }
+
+  /** Adds details, without secrets. */
   default void describe(D resource, ResourceSummary.Builder summary) {}
 
   /** What people call one of the things that it sends. */

@@ -2,6 +2,7 @@ package io.tern.topics.envelope;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.content.TopicMessage;
@@ -21,7 +22,7 @@ public final class QueueRendering {
   /** Who sent it, in the form of an AWS principal; SNS's own is as opaque. */
   public static final String SENDER_ID = "AIDATERNNOTIFICATIONS";
 
-  /** JSON spells one byte with six characters at most. */
+  /** JSON spells one character with six bytes at most. */
   private static final int WORST_ESCAPE = 6;
 
   /** What an envelope has besides message, subject and attributes, amply. */
@@ -50,14 +51,14 @@ public final class QueueRendering {
    * @param fifoQueue whether the queue is FIFO, whose messages have a deduplication id
    */
   public MessageContent message(Notice notice, boolean fifoQueue) {
-    String body = notice.raw() ? notice.text() : envelope.notification(notice);
+    byte[] body = (notice.raw() ? notice.text() : envelope.notification(notice)).getBytes(UTF_8);
     UUID id = messageId(notice);
     MessageContent.Builder content =
         MessageContent.newBuilder()
             .setIdHigh(id.getMostSignificantBits())
             .setIdLow(id.getLeastSignificantBits())
-            .setBody(body)
-            .setBodyMd5(HexFormat.of().formatHex(fresh().digest(body.getBytes(UTF_8))))
+            .setBodyUtf8(UnsafeByteOperations.unsafeWrap(body))
+            .setBodyMd5(HexFormat.of().formatHex(fresh().digest(body)))
             .setSenderId(SENDER_ID)
             .setTraceHeader(notice.message().getTraceHeader());
     if (notice.raw()) {
@@ -109,8 +110,10 @@ public final class QueueRendering {
   /** Never less than {@link #bytes}, and quick: most messages are far from any limit. */
   private static long mostBytes(Notice notice) {
     long attributes = attributeBytes(notice) + ATTRIBUTE_FRAME_BYTES * notice.attributes().size();
-    long texts = Utf8.bytes(notice.text()) + Utf8.bytes(notice.message().getSubject()) + attributes;
-    return notice.raw() ? texts : WORST_ESCAPE * texts + FRAME_BYTES;
+    long texts = notice.text().length() + notice.message().getSubject().length() + attributes;
+    return notice.raw()
+        ? Utf8.mostBytes(notice.text()) + attributes
+        : WORST_ESCAPE * texts + FRAME_BYTES;
   }
 
   private static long attributeBytes(Notice notice) {

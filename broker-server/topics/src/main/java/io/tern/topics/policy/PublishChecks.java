@@ -102,7 +102,10 @@ public final class PublishChecks {
   /** The same for a topic that takes so many bytes. */
   public static Optional<Refusal> size(
       String message, List<ContentAttribute> attributes, int mostBytes) {
-    return bytes(message, attributes) > mostBytes ? refuse("Message too long") : Optional.empty();
+    boolean fits =
+        Utf8.mostBytes(message) + bytes("", attributes) <= mostBytes
+            || bytes(message, attributes) <= mostBytes;
+    return fits ? Optional.empty() : refuse("Message too long");
   }
 
   /**

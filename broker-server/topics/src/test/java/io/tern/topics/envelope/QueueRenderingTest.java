@@ -28,7 +28,7 @@ class QueueRenderingTest {
 
     MessageContent content = rendering.message(notice, false);
 
-    assertThat(content.getBody()).isEqualTo(ENVELOPE.notification(notice));
+    assertThat(content.getBodyUtf8().toStringUtf8()).isEqualTo(ENVELOPE.notification(notice));
     assertThat(content.getAttributesList()).isEmpty();
     assertThat(content.getTraceHeader()).isEqualTo("Root=1-2-3");
     assertThat(content.getSenderId()).isEqualTo(QueueRendering.SENDER_ID);
@@ -45,7 +45,7 @@ class QueueRenderingTest {
 
     MessageContent content = rendering.message(raw(message), true);
 
-    assertThat(content.getBody()).isEqualTo("hi");
+    assertThat(content.getBodyUtf8().toStringUtf8()).isEqualTo("hi");
     assertThat(content.getBodyMd5()).isEqualTo("49f68a5c8493ec2c0bf489821c21fc3b");
     assertThat(content.getAttributesList()).isEqualTo(message.getAttributesList());
     assertThat(content.getDeduplicationId()).isEqualTo("d");

@@ -206,6 +206,9 @@ public final class FifoOrderChecker implements Checker {
 
   /** The number under which a body was published, if it was published under one only. */
   private static @Nullable String topicNumber(List<Operation> attempts) {
+    if (mayHaveUnseenNumber(attempts)) {
+      return null;
+    }
     String number = null;
     for (Operation attempt : attempts) {
       if (attempt.answer() instanceof Answer.Stored stored) {
@@ -217,5 +220,14 @@ public final class FifoOrderChecker implements Checker {
       }
     }
     return number;
+  }
+
+  /** Outside the window of an attempt in doubt, the same body is published a second time. */
+  private static boolean mayHaveUnseenNumber(List<Operation> attempts) {
+    long first = attempts.stream().mapToLong(Operation::invokedNanos).min().orElse(0);
+    long last = attempts.stream().mapToLong(Operation::endedNanos).max().orElse(0);
+    return attempts.stream().anyMatch(attempt -> attempt.mayHaveHappened() && !attempt.isOk())
+        && last - first
+            >= DeduplicationChecker.WINDOW - Times.tolerance(DeduplicationChecker.WINDOW);
   }
 }

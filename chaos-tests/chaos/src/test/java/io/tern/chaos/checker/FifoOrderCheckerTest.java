@@ -108,6 +108,26 @@ class FifoOrderCheckerTest {
     script.receive(QUEUE, a(1), b(1)).red(checker, "queued behind");
   }
 
+  @Test
+  void aRepeatWithinTheWindowOfAPublishInDoubtGivesItsNumber() {
+    repeatedAfter(10_000).red(checker, "queued behind");
+  }
+
+  @Test
+  void aRepeatAfterTheWindowOfAPublishInDoubtIsAnotherMessage() {
+    repeatedAfter(600_000).green(checker);
+  }
+
+  private HistoryScript repeatedAfter(long millis) {
+    script.subscribed("t.fifo", QUEUE, null, true);
+    script.inDoubt();
+    published("a", 1);
+    published("b", 2);
+    script.later(millis);
+    published("a", 3);
+    return script.receive(QUEUE, a(1), b(1));
+  }
+
   private void published(String body, int number) {
     script.call(
         new Call.Publish("t.fifo", body, Map.of(), "g", body),

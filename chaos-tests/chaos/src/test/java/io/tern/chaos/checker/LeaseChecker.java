@@ -20,7 +20,8 @@ public final class LeaseChecker implements Checker {
         findings.checked();
         Seen before = trail.seen().get(i - 1);
         Seen after = trail.seen().get(i);
-        long end = trail.leaseEnd(before, after.ended(), after.invoked());
+        boolean skips = after.delivery().receiveCount() > before.delivery().receiveCount() + 1;
+        long end = trail.leaseEnd(before, after.ended(), after.invoked(), skips);
         long early = end - Times.tolerance(end - before.invoked()) - after.ended();
         if (early > 0) {
           findings.violation(

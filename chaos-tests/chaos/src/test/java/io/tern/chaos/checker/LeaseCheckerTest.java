@@ -90,6 +90,24 @@ class LeaseCheckerTest {
   }
 
   @Test
+  void anExtensionAfterTheTimeoutHoldsIfNobodyReceivedMeanwhile() {
+    received(1_000, 1).at(35_000).change("q", "1", 1, 60).at(40_000);
+    script.receive("q", delivery("1", "a", 2)).red(checker, "overlap of");
+  }
+
+  @Test
+  void anExtensionAfterTheTimeoutPromisesNothingAfterAnUnseenReceive() {
+    received(1_000, 1).at(35_000).change("q", "1", 1, 60).at(40_000);
+    script.receive("q", delivery("1", "a", 3)).green(checker);
+  }
+
+  @Test
+  void anExtensionInTimeAllowsNoUnseenReceive() {
+    received(1_000, 1).at(20_000).change("q", "1", 1, 60).at(40_000);
+    script.receive("q", delivery("1", "a", 3)).red(checker, "overlap of");
+  }
+
+  @Test
   void anExtensionInDoubtPromisesNothing() {
     received(1_000, 1).at(20_000).inDoubt().change("q", "1", 1, 60).at(40_000);
     script.receive("q", delivery("1", "a", 2)).green(checker);

@@ -93,11 +93,19 @@ final class Trail {
    * @param next extensions that had not ended by then are not certain
    */
   long leaseEnd(Seen delivery, long before, long next) {
+    return leaseEnd(delivery, before, next, /* hasUnseenReceive= */ false);
+  }
+
+  /**
+   * A standard queue accepts an extension with an old receipt. If a receive that nobody saw can
+   * have come first, its node may have given the message back afterwards, which ends the extension.
+   */
+  long leaseEnd(Seen delivery, long before, long next, boolean hasUnseenReceive) {
     long end =
         shortened(delivery.operation(), delivery.invoked() + delivery.visibilityNanos(), before);
     for (Operation change : changes) {
       if (change.isOk()
-          && change.endedNanos() < next
+          && change.endedNanos() < (hasUnseenReceive ? Math.min(next, end) : next)
           && change.call() instanceof ChangeVisibility call
           && call.receipt().equals(delivery.delivery().receipt())) {
         end = Math.max(end, shortened(change, expiry(change), before));

@@ -25,12 +25,15 @@ public record ClusterOptions(
   private static final String PARTITIONS = "--partitions=";
   private static final String LOG_BYTES = "--snapshot-log-bytes";
 
-  /** Three zones, no 60-second waits, and checkpoints often enough to matter in a short run. */
+  /**
+   * Three zones, no 60-second waits, and checkpoints often enough to matter in a short run. The
+   * number of partitions is fixed, so that queues and topics are scattered over all of them.
+   */
   public static ClusterOptions of(String name) {
     return new ClusterOptions(
         name,
         3,
-        List.of("--relaxed", LOG_BYTES, Integer.toString(1 << 20)),
+        List.of("--relaxed", PARTITIONS + 6, LOG_BYTES, Integer.toString(1 << 20)),
         List.of(),
         DISK_BYTES,
         Security.NONE);
@@ -47,7 +50,7 @@ public record ClusterOptions(
     return new ClusterOptions(name, nodes, List.copyOf(flags), jvmFlags, diskBytes, security);
   }
 
-  /** With so many data partitions instead of the default. */
+  /** With so many data partitions; with 0, the cluster chooses them and packs its queues. */
   public ClusterOptions withPartitions(int partitions) {
     List<String> flags = new ArrayList<>(nodeFlags);
     flags.removeIf(flag -> flag.startsWith(PARTITIONS));
@@ -57,6 +60,9 @@ public record ClusterOptions(
 
   public ClusterOptions withNodeFlags(List<String> more) {
     List<String> flags = new ArrayList<>(nodeFlags);
+    if (more.stream().anyMatch(flag -> flag.startsWith(PARTITIONS))) {
+      flags.removeIf(flag -> flag.startsWith(PARTITIONS));
+    }
     flags.addAll(more);
     return new ClusterOptions(name, nodes, List.copyOf(flags), jvmFlags, diskBytes, security);
   }

@@ -56,6 +56,18 @@ public enum Mutation {
               "if (entry.number() == last + 1) {",
               "if (entry.number() >= 0) {"))),
 
+  /** A closed part is cleared when it has only delayed messages and messages in flight. */
+  CLOSED_PARTS_CLEARED(
+      List.of(
+          new Edit(
+              "broker-server/services/sqs/src/main/java/io/tern/node/queues/PartUpkeep.java",
+              "} else if (state == PartState.CLOSED && gauge.isEmpty()) {",
+              """
+              } else if (state == PartState.CLOSED && !gauge.isEmpty() && gauge.visible() == 0) {
+                node.router().send(part.partition(), new Command.PurgeQueue(part.queue(), 0));
+              } else if (state == PartState.CLOSED && gauge.isEmpty()) {
+              """))),
+
   /** A broadcast also goes to those who subscribed after its publish. */
   BROADCASTS_REACH_LATECOMERS(
       List.of(
@@ -164,6 +176,30 @@ public enum Mutation {
               "broker-server/runtime/src/main/java/io/tern/node/partition/EntryClock.java",
               "return new EntryTime(",
               "firstQueueMillis += 600_000; return new EntryTime("))),
+
+  /** Not a bug: each request for a move takes one step of it, so a test can stop after any. */
+  ONE_STEP_OF_A_MOVE(
+      List.of(
+          new Edit(
+              "broker-server/cluster/src/main/java/io/tern/node/cluster/QueueMover.java",
+              "return step(command, QueueMoveLimits.STEP_TRIES);",
+              """
+              return sender.send(PartitionId.CATALOGUE, command)
+                  .thenApply(r -> r instanceof Reply.DefinitionTaken ? new Reply.Done() : r);
+              """))),
+
+  /** Not a bug: the apply thread sleeps 20 ms for each send, so a light load saturates it. */
+  SLOW_SENDS(
+      List.of(
+          new Edit(
+              "storage/state-machine/src/main/java/io/tern/state/EntryRunner.java",
+              "replies.add(decision.reply());",
+              """
+              replies.add(decision.reply());
+              if (command instanceof Command.SendMessage) {
+                java.util.concurrent.locks.LockSupport.parkNanos(20_000_000);
+              }
+              """))),
 
   /** Leases run on the leader's wall clock, wherever it jumps. */
   CLOCK_NOT_CLAMPED(

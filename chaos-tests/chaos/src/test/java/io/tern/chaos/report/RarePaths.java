@@ -8,14 +8,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Counts the installations, truncations and healings in the nodes' logs. A green run says nothing
- * about a path that it never reached, so the reports show these counts.
+ * Counts the installations, truncations and healings in the nodes' logs, and shows them with the
+ * moves of queues. A green run says nothing about a path that it never reached, so the reports show
+ * these counts.
  */
 public final class RarePaths {
+  public static final String QUEUE_MOVES = "queue moves";
   private static final String INSTALLATIONS = "installations";
   private static final String TRUNCATIONS = "truncations";
   private static final String HEALINGS = "healings";
-  static final List<String> NAMES = List.of(INSTALLATIONS, TRUNCATIONS, HEALINGS);
+  static final List<String> NAMES = List.of(INSTALLATIONS, TRUNCATIONS, HEALINGS, QUEUE_MOVES);
 
   private RarePaths() {}
 

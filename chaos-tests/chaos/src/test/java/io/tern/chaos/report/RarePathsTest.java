@@ -18,6 +18,6 @@ class RarePathsTest {
             "Partition 2 is healed: it goes on from entry 40, after 200 ms");
 
     assertThat(RarePaths.text(RarePaths.inLog(log)))
-        .isEqualTo("1 installations, 1 truncations, 1 healings");
+        .isEqualTo("1 installations, 1 truncations, 1 healings, 0 queue moves");
   }
 }

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tern.chaos.ClusterClients;
 import io.tern.chaos.Concurrently;
+import io.tern.chaos.QueueLayouts;
 import io.tern.chaos.ReplicaState;
 import io.tern.chaos.checker.AvailabilityChecker;
 import io.tern.chaos.container.ContainerCluster;
@@ -14,6 +15,7 @@ import io.tern.chaos.history.Operation;
 import io.tern.chaos.history.Outcome;
 import io.tern.chaos.history.Recorder;
 import io.tern.chaos.nemesis.Fault;
+import io.tern.client.TernClientException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
@@ -22,7 +24,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.eventbridge.EventBridgeClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -53,8 +57,8 @@ final class AvailabilityProbes implements AutoCloseable {
     this.recorder = recorder;
   }
 
-  /** Call it while the cluster has no queues: each new one then goes to another partition. */
-  void prepare() {
+  /** Pins one queue in each data partition, and returns their number. */
+  int prepare() {
     ContainerNode node = cluster.nodes().getFirst();
     int partitions =
         await("every node lists its replicas")
@@ -69,6 +73,17 @@ final class AvailabilityProbes implements AutoCloseable {
           .untilAsserted(() -> clients(node.nodeId()).sqs().createQueue(r -> r.queueName(queue)));
       targets.add(queue);
     }
+    try (QueueLayouts layouts =
+        new QueueLayouts(cluster.secrets().rootClients(), cluster.grpcTargets().values())) {
+      Concurrently.forEach(
+          IntStream.rangeClosed(1, partitions).boxed().toList(),
+          partition ->
+              await("a queue is in partition " + partition)
+                  .atMost(CREATED_WITHIN)
+                  .ignoreException(TernClientException.class)
+                  .untilAsserted(() -> layouts.move(targets.get(partition), Set.of(partition))));
+    }
+    return partitions;
   }
 
   private int highestPartition() {

@@ -28,7 +28,7 @@ public final class ChaosMain {
   private static final int STEPS = 4;
   private static final int EACH_MILLIS = 2_000;
 
-  /** From one data partition to what a cluster has by default; the seed chooses. */
+  /** From two data partitions to what a cluster has by default; the seed chooses. */
   private static final int PARTITIONS = 6;
 
   private static final int ZONES = 3;
@@ -110,7 +110,9 @@ public final class ChaosMain {
 
   private static RunPlan plan(
       Machine machine, long seed, List<Nemesis> nemeses, List<String> workloads) {
-    int rate = Integer.getInteger("chaos.rate", RunPlan.OPERATIONS_PER_SECOND);
+    // All nodes share one machine, and each costs CPU time before it serves a call.
+    int usualRate = RunPlan.OPERATIONS_PER_SECOND * ZONES / Math.max(ZONES, nodes(seed));
+    int rate = Integer.getInteger("chaos.rate", usualRate);
     if (Boolean.getBoolean("chaos.each")) {
       return RunPlan.each("each-" + seed, seed, nemeses, workloads, rate, EACH_MILLIS);
     }
@@ -137,8 +139,8 @@ public final class ChaosMain {
   }
 
   private static int partitions(long seed) {
-    // Faults of disks need a data partition on every node.
-    int least = Math.ceilDiv(nodes(seed), ZONES);
+    // Faults of disks need a data partition on every node, and a move needs two.
+    int least = Math.max(2, Math.ceilDiv(nodes(seed), ZONES));
     return Integer.getInteger(
         "chaos.partitions", Math.max(least, 1 + Math.floorMod(seed, PARTITIONS)));
   }

@@ -27,8 +27,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run: a new cluster, all workloads on it, the faults of a plan, then heal, drain and judge. A
- * run that cannot end as planned is red, with the reason as a violation.
+ * One run: a new cluster, all workloads on it, the faults of a plan while queues move, then heal,
+ * drain and judge. A run that cannot end as planned is red, with the reason as a violation.
  */
 final class ChaosRun {
   private static final Duration ALL_WORK_WITHIN = Duration.ofSeconds(60);
@@ -92,13 +92,15 @@ final class ChaosRun {
   private void pass(ContainerCluster cluster, @Nullable Procedure procedure) {
     List<Workload> workloads = workloads(cluster);
     String doing = "prepare";
-    try (AvailabilityProbes availability = new AvailabilityProbes(cluster, recorder)) {
+    try (AvailabilityProbes availability = new AvailabilityProbes(cluster, recorder);
+        ForcedMoves moves = new ForcedMoves(cluster)) {
       Faults faults = new Faults(cluster, recorder, availability, plan.seed());
-      availability.prepare();
+      int partitions = availability.prepare();
       Concurrently.forEach(workloads, Workload::prepare);
       doing = "start";
       workloads.forEach(Workload::start);
       awaitAllWork();
+      moves.start(recorder.history().queues(), partitions, plan.seed());
       if (procedure != null) {
         doing = plan.name();
         clusterVerdicts.addAll(procedure.run(cluster, faults));
@@ -109,9 +111,11 @@ final class ChaosRun {
         }
       }
       doing = "stop";
+      moves.stop();
       Concurrently.forEach(workloads, Workload::stop);
       doing = "drain";
       Concurrently.forEach(workloads, Workload::drain);
+      clusterVerdicts.add(moves.verdict(recorder.history()));
       doing = "compare replicas";
       clusterVerdicts.add(ClusterChecks.replicas(cluster));
       clusterVerdicts.add(ClusterChecks.segments(cluster));

@@ -71,6 +71,12 @@ record PlantedBug(
                 new Step(List.of(nemesis("kill-all")), 2_000, 4_000)),
             Set.of("fan-out")),
         new PlantedBug(
+            "closed-parts-cleared",
+            Optional.of(Mutation.CLOSED_PARTS_CLEARED),
+            List.of("standard", "delays"),
+            List.of(new Step(List.of(), 20_000, 0)),
+            Set.of("no-loss")),
+        new PlantedBug(
             "broadcasts-reach-latecomers",
             Optional.of(Mutation.BROADCASTS_REACH_LATECOMERS),
             List.of("wide-topic"),

@@ -68,6 +68,7 @@ public final class SoakMain {
             FAULT_MILLIS);
     ClusterOptions options =
         ClusterOptions.of(plan.name())
+            .withPartitions(0)
             .withDiskBytes(DISK_BYTES)
             .withSecurity(Security.ALL)
             .withJvmFlag("-Xmx" + System.getProperty("chaos.heap", "512m"))

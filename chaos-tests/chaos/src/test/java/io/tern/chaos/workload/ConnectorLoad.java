@@ -20,6 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.kinesis.model.PutRecordResponse;
 
@@ -113,9 +114,20 @@ final class ConnectorLoad {
 
   /** Repeats the step until it succeeds or stalls. The checkers report what is missing then. */
   void repeat(BooleanSupplier step) {
-    long beganNanos = System.nanoTime();
+    repeat(step, () -> 0);
+  }
+
+  /** The same for a step that has not stalled as long as its progress rises. */
+  void repeat(BooleanSupplier step, LongSupplier progress) {
+    long sinceNanos = System.nanoTime();
+    long highest = Long.MIN_VALUE;
     Client client = load.lastClient("last");
-    while (!step.getAsBoolean() && System.nanoTime() - beganNanos < STALLED.toNanos()) {
+    while (!step.getAsBoolean() && System.nanoTime() - sinceNanos < STALLED.toNanos()) {
+      long now = progress.getAsLong();
+      if (now > highest) {
+        highest = now;
+        sinceNanos = System.nanoTime();
+      }
       client.rest();
     }
   }

@@ -107,8 +107,8 @@ final class LinksWorkload implements LoadedWorkload {
    */
   private void drain(LoadQueue source) {
     LoadQueue target = Objects.requireNonNull(targets.get(source));
-    connectors.repeat(() -> load.count(source) == 0);
-    connectors.repeat(() -> collect(target));
+    connectors.repeat(() -> load.count(source) == 0, () -> -load.count(source));
+    connectors.repeat(() -> collect(target), () -> Set.copyOf(received(target).values()).size());
     long stored = received(target).size();
     Set<String> arrived = new LinkedHashSet<>(received(target).values());
     connectors.record(new Call.Invoke(source.name(), List.copyOf(arrived), List.copyOf(arrived)));
@@ -117,5 +117,7 @@ final class LinksWorkload implements LoadedWorkload {
         new Call.Counted(
             source.name(), "delivered", source.fifo() ? stored : arrived.size(), arrived.size()));
     connectors.record(new Call.Counted(source.name(), "waiting", load.count(source), -1));
+    // This tells a drain that has stalled from a loss.
+    connectors.record(new Call.Counted(source.name(), "not collected", load.count(target), 0));
   }
 }

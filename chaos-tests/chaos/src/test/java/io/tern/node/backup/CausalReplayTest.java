@@ -10,15 +10,18 @@ import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
 import io.tern.state.PartitionId;
 import io.tern.state.ReplicatedMachine;
+import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.crossing.CausalOrder;
 import io.tern.state.crossing.CrossingMarks;
 import io.tern.state.crossing.Cut;
 import io.tern.state.index.IndexCache;
+import io.tern.state.partition.PartitionMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -26,25 +29,28 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The logs of simulated clusters arrive in any order and end at any time, and the copy is a
- * consistent cut after every entry. {@code -Dtern.replay.seeds=N} runs more histories.
+ * consistent cut after every entry. Queues move meanwhile, and no cut puts a message out of reach.
+ * {@code -Dtern.replay.seeds=N} runs more histories.
  */
 @Tag("once")
 class CausalReplayTest {
   private static final int SEEDS = Integer.getInteger("tern.replay.seeds", 6);
   private static final int TIMES = 5;
 
+  private final LongAdder lateParts = new LongAdder();
+
   @Test
   void everyPrefixIsConsistentAndNothingWaitsForEver() {
-    long inconsistentByTime =
-        LongStream.rangeClosed(1, SEEDS).parallel().map(CausalReplayTest::replay).sum();
+    long inconsistentByTime = LongStream.rangeClosed(1, SEEDS).parallel().map(this::replay).sum();
     System.out.printf(
         "%d histories; cutting by time alone was inconsistent at %d of %d times%n",
         SEEDS, inconsistentByTime, SEEDS * TIMES);
     assertThat(inconsistentByTime).as("cuts that needed the waits").isPositive();
+    assertThat(lateParts.sum()).as("idle parts with messages in all cuts").isPositive();
   }
 
   /** Returns at how many of its times the logs do not fit together without the waits. */
-  private static long replay(long seed) {
+  private long replay(long seed) {
     SimulatedLogs logs = SimulatedLogs.of(seed);
     Random random = new Random(seed);
     Copy whole = new Copy(logs, Long.MAX_VALUE, seed);
@@ -67,7 +73,7 @@ class CausalReplayTest {
     return inconsistent;
   }
 
-  private static final class Copy {
+  private final class Copy {
     final List<Partition> partitions = new ArrayList<>();
     final List<Long> times = new ArrayList<>();
     final CausalOrder order = new CausalOrder();
@@ -107,6 +113,12 @@ class CausalReplayTest {
       marks.put(partition.id, CrossingMarks.of(partition.machine.currentImage().crossing()));
       if (checks) {
         assertThat(Cut.contradiction(marks)).as("seed %d, entries %s", seed, positions()).isEmpty();
+        CatalogueMachine catalogue = (CatalogueMachine) partitions.getFirst().machine;
+        for (Partition each : partition.id.isCatalogue() ? partitions : List.of(partition)) {
+          if (each.machine instanceof PartitionMachine data) {
+            lateParts.add(Reachability.check(catalogue, each.id, data));
+          }
+        }
       }
     }
 

@@ -12,10 +12,12 @@ import io.tern.conformance.sns.WebReceiver.Request;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
@@ -40,12 +42,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 class SnsSignatureTest {
   private static final String NAME = "https://sns.us-east-1.amazonaws.com";
 
-  private final TernCluster cluster =
-      ClosedRun.start(
-          ClusterSpec.ofNodes("signature", 1)
-              .generatingSigningKey()
-              .deliversToLoopback()
-              .withFlags("--base-url", NAME, "--access", "open"));
+  private final TernCluster cluster = ClosedRun.start(spec("signature"));
   private final URI node = cluster.endpoints().getFirst();
   private final SnsClient sns = SnsSdkClient.of(node);
   private final SqsClient sqs = SdkClient.of(node);
@@ -67,11 +64,11 @@ class SnsSignatureTest {
   @ParameterizedTest
   @ValueSource(strings = {"1", "2"})
   void notificationIsBelieved(String version) {
-    String topic = newTopic("notification" + version, version);
+    String topic = newTopic(sns, "notification" + version, version);
     String queue = sqs.createQueue(r -> r.queueName("notification" + version)).queueUrl();
     sns.subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(Sns.queueArn(queue)));
     sns.publish(r -> r.topicArn(topic).subject("Möwe").message("Zwei\nTern \"über\" dem See"));
-    String envelope = next(queue);
+    String envelope = next(sqs, queue);
     assertThat(envelope).contains("\"SignatureVersion\" : \"" + version + "\"");
     assertThat(verifier.parseMessage(envelope))
         .isInstanceOfSatisfying(
@@ -85,7 +82,7 @@ class SnsSignatureTest {
   @ParameterizedTest
   @ValueSource(strings = {"1", "2"})
   void confirmationsAreBelieved(String version) {
-    String topic = newTopic("confirmation" + version, version);
+    String topic = newTopic(sns, "confirmation" + version, version);
     String path = "/" + version;
     sns.subscribe(r -> r.topicArn(topic).protocol("http").endpoint(web.url(path)));
     Request asked = web.next(path);
@@ -108,11 +105,11 @@ class SnsSignatureTest {
 
   @Test
   void certificateIsServedUnderAmazonsPath() {
-    String topic = newTopic("certificate", "1");
+    String topic = newTopic(sns, "certificate", "1");
     String queue = sqs.createQueue(r -> r.queueName("certificate")).queueUrl();
     sns.subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(Sns.queueArn(queue)));
     sns.publish(r -> r.topicArn(topic).message("m"));
-    String url = Sns.textOf(JsonNode.parser().parse(next(queue)), "SigningCertURL");
+    String url = Sns.textOf(JsonNode.parser().parse(next(sqs, queue)), "SigningCertURL");
     assertThat(url).matches(NAME + "/SimpleNotificationService-[0-9a-f]{32}\\.pem");
     SnsAnswer page = atNode(URI.create(url));
     assertThat(page.status()).isEqualTo(200);
@@ -122,13 +119,49 @@ class SnsSignatureTest {
         .doesNotContain("\r");
   }
 
-  private String newTopic(String name, String version) {
+  /** A node turns to the native provider after 300 signatures, if it can load its library. */
+  @ParameterizedTest
+  @CsvSource({"false, signed natively", "true, signed by the JDK"})
+  void busyNodeIsBelieved(boolean lacksLibrary, String logged) {
+    String flag = "-Dcom.amazon.corretto.crypto.provider.useExternalLib=" + lacksLibrary;
+    try (TernCluster busy = ClosedRun.start(spec("busy-" + lacksLibrary).withFlags(flag));
+        SnsClient topics = SnsSdkClient.of(busy.endpoints().getFirst());
+        SqsClient queues = SdkClient.of(busy.endpoints().getFirst());
+        SdkHttpClient toBusy =
+            new ToNode(UrlConnectionHttpClient.create(), busy.endpoints().getFirst());
+        SnsMessageManager validator =
+            SnsMessageManager.builder().region(Region.US_EAST_1).httpClient(toBusy).build()) {
+      String queue = queues.createQueue(r -> r.queueName("busy")).queueUrl();
+      List<String> arns =
+          Stream.of("1", "2").map(version -> newTopic(topics, "busy" + version, version)).toList();
+      arns.forEach(arn ->
+          topics.subscribe(r -> r.topicArn(arn).protocol("sqs").endpoint(Sns.queueArn(queue))));
+      for (int i = 0; i < 320; i++) {
+        String topic = arns.get(i % 2);
+        String text = "Möwe " + i;
+        topics.publish(r -> r.topicArn(topic).message(text));
+        assertThat(validator.parseMessage(next(queues, queue)).message()).isEqualTo(text);
+      }
+      assertThat(busy.node(0).log()).content().containsOnlyOnce("notifications are " + logged);
+    }
+  }
+
+  private static ClusterSpec spec(String name) {
+    return ClusterSpec.ofNodes(name, 1)
+        .generatingSigningKey()
+        .deliversToLoopback()
+        .withFlags("--base-url", NAME, "--access", "open");
+  }
+
+  private static String newTopic(SnsClient sns, String name, String version) {
     return sns.createTopic(r -> r.name(name).attributes(Map.of("SignatureVersion", version)))
         .topicArn();
   }
 
-  private String next(String queue) {
-    List<Message> found = sqs.receiveMessage(r -> r.queueUrl(queue).waitTimeSeconds(15)).messages();
+  private static String next(SqsClient sqs, String queue) {
+    List<Message> found =
+        sqs.receiveMessage(r -> r.queueUrl(queue).waitTimeSeconds(15).visibilityTimeout(3_600))
+            .messages();
     assertThat(found).hasSize(1);
     return found.getFirst().body();
   }

@@ -9,6 +9,7 @@ import io.tern.state.Command;
 import io.tern.state.Decision;
 import io.tern.state.EntryTime;
 import io.tern.state.FeatureLevel;
+import io.tern.state.LayoutCommand;
 import io.tern.state.MembershipCommand;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
@@ -86,6 +87,7 @@ public final class CatalogueMachine implements ReplicatedMachine {
       case Command.UntagQueue c -> QueueRules.untag(state, c);
       case Command.ReplacePolicy c -> QueueRules.replacePolicy(state, c);
       case Command.InitializeCluster c -> ClusterRules.initialize(state, c);
+      case LayoutCommand c -> LayoutRules.decide(state, c);
       case TopicDefinitionCommand c -> decide(c);
       case MembershipCommand c -> MembershipRules.decide(state, c);
       case Command.AdvanceLogic c -> MembershipRules.advance(state, c);

@@ -234,7 +234,7 @@ final class CatalogueState implements CatalogueView {
 
   private void count(QueueDefinition definition, int by) {
     definitionBytes.count(definition, by);
-    for (PartitionId partition : definition.partitions()) {
+    for (PartitionId partition : definition.usedPartitions()) {
       load.count(partition, by);
     }
   }
@@ -316,6 +316,15 @@ final class CatalogueState implements CatalogueView {
   @Override
   public PartitionId emptiestPartition() {
     return dataPartitions == 0 ? new PartitionId(1) : emptiestPartitions(List.of(), 1).getFirst();
+  }
+
+  @Override
+  public PartitionId partitionOfNew() {
+    if (!rules().packsQueues() || membership.settings().partitions() == PartitionChoice.FIXED) {
+      return emptiestPartition();
+    }
+    List<PartitionId> packed = PackedPartitions.of(topics.resource(PackedPartitions.KEY)).usable();
+    return DataPartitions.ranked(packed, topics.resource(BusyPartitions.KEY), load::of).getFirst();
   }
 
   @Override

@@ -41,6 +41,11 @@ public interface CatalogueView {
   /** Of the data partitions that are not busy, the first with the fewest queues and topics. */
   PartitionId emptiestPartition();
 
+  /**
+   * Where a new queue or topic goes: the emptiest of the {@link PackedPartitions}, if they apply.
+   */
+  PartitionId partitionOfNew();
+
   /** So many others than these, the emptiest first; fewer when there are no more. */
   List<PartitionId> emptiestPartitions(List<PartitionId> others, int count);
 

@@ -24,9 +24,11 @@ final class DefinitionBytes {
 
   /** Counts the definition once more, or once less with -1. */
   void count(QueueDefinition queue, int by) {
+    QueueLayout layout = queue.storedLayout();
+    long ofLayout = layout == null ? 0 : HeldBytes.DEFINITION / 2 + HeldBytes.of(layout.reason());
     add(
         DefinitionKind.QUEUES,
-        by * (of(queue.name().name(), queue.attributes()) + HeldBytes.of(queue.tags())));
+        by * (of(queue.name().name(), queue.attributes()) + HeldBytes.of(queue.tags()) + ofLayout));
   }
 
   void count(TopicDefinition topic, int by) {

@@ -10,6 +10,7 @@ import io.tern.state.Effect.OutboxGrew;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
 import io.tern.state.Rejections;
+import io.tern.state.Reply;
 import io.tern.state.Reply.DefinitionTaken;
 import io.tern.state.Reply.HandedOver;
 import io.tern.state.crossing.Crossing;
@@ -37,6 +38,11 @@ final class DefinitionChanges {
 
   void define(QueueDefinition queue, @Nullable QueueDefinition target) {
     own = install(queue, target);
+  }
+
+  /** The queue's partitions need not hear of it. */
+  void defineWithSameSettings(QueueDefinition queue) {
+    changes.add(new QueueDefined(queue));
   }
 
   void remove(QueueDefinition queue) {
@@ -75,6 +81,10 @@ final class DefinitionChanges {
 
   /** All of it, or a refusal when an outbox has no room. */
   Decision decision(QueueDefinition queue) {
+    return decision(taken(queue, own));
+  }
+
+  Decision decision(Reply reply) {
     List<Effect> effects = new ArrayList<>();
     for (PartitionId partition : lastNumbers.keySet()) {
       if (state.crossing().isFull(partition)) {
@@ -84,7 +94,7 @@ final class DefinitionChanges {
       }
       effects.add(new OutboxGrew(partition));
     }
-    return new Decision(taken(queue, own), changes, effects);
+    return new Decision(reply, changes, effects);
   }
 
   /** The definition stands as asked; it may still be on its way to its partitions. */

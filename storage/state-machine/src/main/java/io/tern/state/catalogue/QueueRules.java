@@ -162,10 +162,11 @@ final class QueueRules {
       return Decision.reply(DefinitionChanges.confirmed(state, queue));
     }
     QueueDefinition next =
-        queue.over(further).with(attributes, queue.tags(), state.clock().wallMillis());
+        LayoutRules.withDeclaredParts(
+            queue.over(further).with(attributes, queue.tags(), state.clock().wallMillis()));
     DefinitionChanges definitions = new DefinitionChanges(state);
     definitions.define(next, RedriveRules.target(state, next));
-    if (next.parts() != queue.parts()) {
+    if (!next.openParts().equals(queue.openParts())) {
       definitions.retarget(next.name(), next);
     }
     return definitions.decision(next);

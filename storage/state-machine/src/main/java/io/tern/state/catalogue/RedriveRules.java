@@ -36,7 +36,7 @@ final class RedriveRules {
     if (isFifo(target) != fifo) {
       return invalid(text, "Dead-letter queue must be same type of queue as the source.");
     }
-    if (fifo && target.parts() > 1) {
+    if (fifo && target.declaredParts() > 1) {
       return invalid(
           text,
           "A FIFO queue that is spread over several partitions cannot be a dead-letter queue.");
@@ -83,7 +83,8 @@ final class RedriveRules {
         policy == null || target == null || isFifo(target) != isFifo(queue)
             ? null
             : new Redrive(
-                target.part(part % target.parts()).target(target.name()), policy.maxReceiveCount());
+                target.openParts().get(part % target.openParts().size()).target(target.name()),
+                policy.maxReceiveCount());
     return QueueSettings.of(queue.name(), queue.attributes(), redrive);
   }
 

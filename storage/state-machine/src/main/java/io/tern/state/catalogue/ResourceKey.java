@@ -1,6 +1,5 @@
 package io.tern.state.catalogue;
 
-import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,12 +10,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ResourceKey(ResourceKind kind, String region, String account, String name)
     implements Comparable<ResourceKey> {
-  private static final Comparator<ResourceKey> ORDER =
-      Comparator.comparing(ResourceKey::kind)
-          .thenComparing(ResourceKey::region)
-          .thenComparing(ResourceKey::account)
-          .thenComparing(ResourceKey::name);
-
   /** The entry of a phone number in an account's opt-out list, however the number is written. */
   public static ResourceKey optedOut(String region, String account, String number) {
     return new ResourceKey(
@@ -47,6 +40,9 @@ public record ResourceKey(ResourceKind kind, String region, String account, Stri
 
   @Override
   public int compareTo(ResourceKey other) {
-    return ORDER.compare(this, other);
+    int order = kind.compareTo(other.kind);
+    order = order == 0 ? region.compareTo(other.region) : order;
+    order = order == 0 ? account.compareTo(other.account) : order;
+    return order == 0 ? name.compareTo(other.name) : order;
   }
 }

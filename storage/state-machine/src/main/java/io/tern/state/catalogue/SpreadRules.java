@@ -30,7 +30,7 @@ final class SpreadRules {
       CatalogueView state, SortedMap<String, String> attributes) {
     int wanted = wanted(attributes);
     return wanted == 1
-        ? List.of(state.emptiestPartition())
+        ? List.of(state.partitionOfNew())
         : state.emptiestPartitions(List.of(), wanted);
   }
 
@@ -52,18 +52,18 @@ final class SpreadRules {
 
   /** Whether the attributes ask for another number of partitions than the queue has. */
   static boolean isAsked(QueueDefinition queue, SortedMap<String, String> attributes) {
-    return wanted(attributes) != queue.parts();
+    return wanted(attributes) != queue.declaredParts();
   }
 
   /** Takes the next of the two steps. */
   static Decision spread(
       CatalogueView state, QueueDefinition queue, SortedMap<String, String> attributes) {
     int wanted = wanted(attributes);
-    if (wanted < queue.parts()) {
+    if (wanted < queue.declaredParts()) {
       return refused(
           invalid(
               "The queue is spread over "
-                  + queue.parts()
+                  + queue.declaredParts()
                   + " partitions, and that number cannot be reduced."));
     }
     if (RedriveRules.isFifo(queue)) {

@@ -61,7 +61,7 @@ final class TopicDefinitionRules {
             name,
             1,
             1,
-            state.emptiestPartition(),
+            state.partitionOfNew(),
             attributes,
             copy(command.tags()),
             state.clock().wallMillis());

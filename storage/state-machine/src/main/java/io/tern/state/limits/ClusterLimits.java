@@ -187,9 +187,6 @@ public final class ClusterLimits {
   /** How long the settling of an outbox waits for an entry that is made anyway. */
   public static final long SETTLE_MILLIS = 100;
 
-  /** How long a lane gathers a steady stream of published messages between two calls. */
-  public static final long GATHER_MILLIS = 20;
-
   /** Bytes of a relay's call that are put together without a change of threads. */
   public static final int QUICK_CALL_BYTES = 262_144;
 

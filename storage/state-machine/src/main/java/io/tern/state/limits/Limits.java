@@ -163,6 +163,12 @@ public final class Limits {
   /** Bytes of commands that may wait for a partition's leader before callers are refused. */
   public static final long WAITING_BYTES = 32L * 1_048_576;
 
+  /** A request up to this size may also use {@link #WAITING_RESERVE_BYTES}. */
+  public static final int SMALL_REQUEST_BYTES = 16_384;
+
+  /** Beyond {@link #WAITING_BYTES}, so that one queue's large messages cannot shut out others. */
+  public static final long WAITING_RESERVE_BYTES = 4L * 1_048_576;
+
   /** Commands that may wait for a partition's leader before callers are refused. */
   public static final int WAITING_COMMANDS = 65_536;
 

@@ -37,6 +37,11 @@ public record QueueGauge(
     boolean onlyNoisyWait,
     long retainedSinceMillis,
     List<MoveTask> tasks) {
+  /** Whether it holds no message, and runs no move task. */
+  public boolean isEmpty() {
+    return visible + inFlight + delayed == 0 && tasks.stream().noneMatch(MoveTask::isRunning);
+  }
+
   /** How much of the retention period the message that expires next has used by now. */
   public long retainedMillis(long queueMillis) {
     return retainedSinceMillis > queueMillis ? 0 : queueMillis - retainedSinceMillis;

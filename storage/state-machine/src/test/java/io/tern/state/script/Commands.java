@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tern.state.Bytes;
 import io.tern.state.ChosenMessage;
 import io.tern.state.Command;
+import io.tern.state.LayoutCommand;
 import io.tern.state.MessageId;
 import io.tern.state.MoveTarget;
 import io.tern.state.PartitionId;
@@ -55,6 +56,7 @@ final class Commands {
     return switch (line.word(0)) {
       case "initialize", "create", "set", "delete-queue", "tag", "untag", "replace-policy" ->
           PartitionId.CATALOGUE;
+      case "move", "pin", "report" -> PartitionId.CATALOGUE;
       case "tick", "settle", "next-tick" ->
           line.words().contains("catalogue")
               ? PartitionId.CATALOGUE
@@ -76,6 +78,7 @@ final class Commands {
       case "send", "receive", "delete", "visibility", "purge" -> ofMessages(line);
       case "start-task", "advance-task", "cancel-task" -> ofTasks(line);
       case "take-out" -> takeOut(line);
+      case "move", "pin", "report" -> ofLayout(line);
       case "publish", "give-up", "advance-replay", "inspect" -> topics.command(line);
       case "initialize", "create", "set", "delete-queue", "tag", "untag", "replace-policy" ->
           ofDefinitions(line);
@@ -201,6 +204,23 @@ final class Commands {
           new Command.ReplacePolicy(
               queueOf(line), line.text("expected", ""), line.text("policy", ""));
       default -> throw new IllegalArgumentException("Not about definitions: " + line);
+    };
+  }
+
+  /** Reads "move orders 2 3", "pin orders pinned=yes" and "report orders part=1 empty=yes". */
+  private Command ofLayout(Line line) {
+    return switch (line.word(0)) {
+      case "move" ->
+          new LayoutCommand.MoveQueue(
+              queueOf(line),
+              rest(line).stream().map(word -> new PartitionId(Integer.parseInt(word))).toList(),
+              "a reason",
+              line.text("operator", "").equals("yes"));
+      case "pin" ->
+          new LayoutCommand.PinQueue(queueOf(line), line.text("pinned", "").equals("yes"));
+      default ->
+          new LayoutCommand.ReportPart(
+              queueOf(line).part(line.number("part", 1) - 1), line.text("empty", "").equals("yes"));
     };
   }
 

@@ -19,6 +19,7 @@ import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.MoveTask;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -146,7 +147,15 @@ final class Telling {
         + " in "
         + partition(definition.partition())
         + " "
-        + definition.attributes();
+        + definition.attributes()
+        + (definition.storedLayout() == null ? "" : layout(definition));
+  }
+
+  private static String layout(QueueDefinition queue) {
+    return queue.allParts().stream()
+        .map(part ->
+            part.partition().number() + " " + queue.state(part).name().toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining(", ", " [", queue.layout().isPinned() ? "] pinned" : "]"));
   }
 
   private String crossing(Crossing crossing) {

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,9 +113,14 @@ public final class LivePartition implements AutoCloseable {
       long verifyBytes) {
     Path checkpoint = newest.map(Checkpoints.Kept::directory).orElse(null);
     PartitionStore store = PartitionStore.open(live, checkpoint, ports.rocks(), verifyBytes);
-    IndexCache cache = new IndexCache(store.index(), ports.memory()::indexCacheBytes);
+    AtomicReference<LongSupplier> held = new AtomicReference<>(() -> 0);
+    IndexCache cache =
+        new IndexCache(store.index(), () -> ports.memory().indexCacheBytes(held.get().getAsLong()));
     Opened opened =
         open(store, checkpoint, image -> ports.machines().make(partition, image, cache));
+    if (!partition.isCatalogue()) {
+      held.set(opened.machine()::heldBytes);
+    }
     return new LivePartition(
         store,
         cache,

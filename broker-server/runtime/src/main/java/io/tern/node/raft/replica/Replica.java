@@ -237,8 +237,9 @@ public final class Replica extends BaseStateMachine {
       var data = logged.getStateMachineLogEntry().getLogData();
       Entry entry =
           proposal == null ? CommandCodec.decodeEntry(SharedBytes.of(data)) : proposal.entry();
+      long beganNanos = meter.nowNanos();
       AppliedEntry applied = live.apply(index, entry, data.size());
-      meter.applied(entry, data.size(), applied);
+      meter.applied(entry, data.size(), applied, beganNanos);
       events.entryApplied(index, entry.time(), applied, live.machine());
       updateLastAppliedTermIndex(index.term(), index.index());
       this.applied = new AppliedState(index, live.hash());

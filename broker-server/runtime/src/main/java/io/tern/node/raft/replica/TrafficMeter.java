@@ -44,6 +44,7 @@ public final class TrafficMeter {
   private long beganMillis = -1;
   private long beganNanos;
   private long beganCpuNanos;
+  private long activeNanos;
   private long commands;
 
   /** Commands, or the notifications that they stored if those are more. */
@@ -79,8 +80,14 @@ public final class TrafficMeter {
     return appliedBytes.get();
   }
 
+  /** The time to give to {@link #applied} when an entry begins. */
+  long nowNanos() {
+    return clock.monotonicNanos();
+  }
+
   /** On the apply thread. One command of each entry is sampled for its source. */
-  void applied(Entry entry, int entryBytes, AppliedEntry applied) {
+  void applied(Entry entry, int entryBytes, AppliedEntry applied, long sinceNanos) {
+    activeNanos += nowNanos() - sinceNanos;
     long nowMillis = entry.time().queueMillis();
     if (beganMillis < 0) {
       beginWindow(nowMillis);
@@ -166,7 +173,8 @@ public final class TrafficMeter {
             .setCommandsPerSecond(commands * 1_000 / millis)
             .setBytesPerSecond(bytes * 1_000 / millis)
             .setLoad((steps + bytes / LoadLimits.BYTES_PER_COMMAND) * 1_000 / millis)
-            .setBusyPercent(busyPercent());
+            .setBusyPercent(percent(threadCpuNanos.getAsLong() - beganCpuNanos))
+            .setActivePercent(percent(activeNanos));
     sources.entrySet().stream()
         .filter(each -> 100 * each.getValue() >= sampledWork)
         .sorted(Map.Entry.<Source, Long>comparingByValue().reversed())
@@ -182,9 +190,9 @@ public final class TrafficMeter {
   }
 
   /** A replica that was reopened has another apply thread, whose CPU time begins at zero. */
-  private int busyPercent() {
+  private int percent(long nanos) {
     long elapsedNanos = Math.max(1, clock.monotonicNanos() - beganNanos);
-    return Math.clamp(100 * (threadCpuNanos.getAsLong() - beganCpuNanos) / elapsedNanos, 0, 100);
+    return Math.clamp(100 * nanos / elapsedNanos, 0, 100);
   }
 
   private void beginWindow(long nowMillis) {
@@ -192,6 +200,7 @@ public final class TrafficMeter {
     beganMillis = nowMillis;
     beganNanos = clock.monotonicNanos();
     beganCpuNanos = threadCpuNanos.getAsLong();
+    activeNanos = 0;
     steps = 0;
     commands = 0;
     bytes = 0;

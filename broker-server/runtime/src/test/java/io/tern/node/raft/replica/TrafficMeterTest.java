@@ -44,12 +44,14 @@ class TrafficMeterTest implements WallClock {
       meter.applied(
           new Entry(new EntryTime(nowMillis, nowMillis), commands),
           0,
-          new AppliedEntry(List.of(), stored, List.of()));
+          new AppliedEntry(List.of(), stored, List.of()),
+          monotonicNanos() - 500_000_000);
     }
 
     PartitionTraffic traffic = meter.traffic();
     assertThat(traffic.getCommandsPerSecond()).isEqualTo(2);
     assertThat(traffic.getLoad()).isEqualTo(500);
+    assertThat(traffic.getActivePercent()).isEqualTo(50);
     assertThat(traffic.getSources(0).getKind()).isEqualTo("deliveries");
     assertThat(traffic.getSources(0).getPercent()).isEqualTo(99);
     assertThat(traffic.getBusyPercent()).isEqualTo(80);

@@ -106,7 +106,7 @@ public final class CloudWatchProtocol implements WireProtocol {
   }
 
   @Override
-  public boolean hasLargeAnswers() {
+  public boolean readsBulk() {
     return true;
   }
 

@@ -33,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -113,8 +112,8 @@ public final class MetricReader {
       if (queue == null || !each.metric().isGauge()) {
         question.addCounters(each.id());
       } else {
-        IntStream.range(0, queue.parts())
-            .mapToObj(queue::part)
+        queue
+            .activeParts()
             .forEach(part ->
                 question
                     .addPartsBuilder()

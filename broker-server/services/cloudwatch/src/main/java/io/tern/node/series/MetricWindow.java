@@ -15,7 +15,9 @@ import io.tern.proto.metrics.PointWrite;
 import io.tern.proto.metrics.SeriesId;
 import io.tern.proto.metrics.SeriesKind;
 import io.tern.state.PartitionId;
+import io.tern.state.catalogue.PartState;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueuePart;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -236,18 +239,35 @@ public final class MetricWindow implements MetricSource {
   private Map<PartitionId, Long> minutesOf(
       SeriesKind ofAll, SeriesKind ofWatched, @Nullable QueueDefinition queue, long seconds) {
     long hour = seconds / HOUR_SECONDS;
-    long watched = -1L << Math.clamp((watchedSince - hour * HOUR_SECONDS) / MINUTE_SECONDS, 0, 60);
-    return (queue == null
-            ? reader.reportingPartitions().stream().filter(_ -> range.isForAlarm())
-            : queue.partitions().stream().limit(queue.parts()))
+    long watched = minutesFrom(watchedSince, hour);
+    ToLongFunction<PartitionId> markers =
+        each ->
+            reader.minutes(Collector.ofPartition(ofAll, each), hour, budget)
+                | (watched & reader.minutes(Collector.ofPartition(ofWatched, each), hour, budget));
+    if (queue == null) {
+      return reader.reportingPartitions().stream()
+          .filter(_ -> range.isForAlarm())
+          .collect(Collectors.toMap(each -> each, markers::applyAsLong));
+    }
+    long afterMove = minutesFrom(queue.layout().movedMillis() / 1_000 + MINUTE_SECONDS, hour);
+    return queue.allParts().stream()
         .collect(
             Collectors.toMap(
-                each -> each,
-                each ->
-                    reader.minutes(Collector.ofPartition(ofAll, each), hour, budget)
-                        | (watched
-                            & reader.minutes(
-                                Collector.ofPartition(ofWatched, each), hour, budget))));
+                QueuePart::partition,
+                part -> {
+                  long marked = markers.applyAsLong(part.partition());
+                  // Before the queue's last move, a later part's partition may not have existed.
+                  long beforeFirst =
+                      part.queue().partIndex() == 0 ? 0 : Long.lowestOneBit(marked) - 1;
+                  return marked
+                      | (beforeFirst & ~afterMove)
+                      | (queue.state(part) == PartState.IDLE ? afterMove : 0);
+                }));
+  }
+
+  /** The minutes of the hour from that time on, as bits. */
+  private static long minutesFrom(long seconds, long hour) {
+    return -1L << Math.clamp((seconds - hour * HOUR_SECONDS) / MINUTE_SECONDS, 0, 60);
   }
 
   private static boolean isSampled(

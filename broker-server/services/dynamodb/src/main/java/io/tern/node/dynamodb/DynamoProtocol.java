@@ -80,7 +80,7 @@ public final class DynamoProtocol implements WireProtocol {
   }
 
   @Override
-  public boolean hasLargeAnswers() {
+  public boolean readsBulk() {
     return true;
   }
 

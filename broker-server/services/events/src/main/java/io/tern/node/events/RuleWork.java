@@ -49,9 +49,12 @@ record RuleWork(Timers timers, Rules rules) implements TimerWork<EventRule> {
   }
 
   @Override
+  public String name(EventRule rule) {
+    return rule.name().path();
+  }
+
+  @Override
   public void describe(EventRule rule, ResourceSummary.Builder summary) {
-    summary
-        .setName(rule.name().path())
-        .putDetails("State", rule.isEnabled() ? "Enabled" : "Disabled");
+    summary.putDetails("State", rule.isEnabled() ? "Enabled" : "Disabled");
   }
 }

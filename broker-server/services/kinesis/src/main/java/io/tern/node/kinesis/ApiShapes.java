@@ -1,5 +1,6 @@
 package io.tern.node.kinesis;
 
+import io.tern.node.streams.HashKey;
 import io.tern.node.streams.Lineage;
 import io.tern.node.streams.RecordPage;
 import io.tern.node.streams.StoredRecord;
@@ -7,11 +8,15 @@ import io.tern.proto.kinesis.ChildShard;
 import io.tern.proto.kinesis.HashKeyRange;
 import io.tern.proto.kinesis.StreamRecord;
 import io.tern.proto.streams.ShardDefinition;
+import io.tern.protocols.Memo;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Records and shards as the API shows them. */
 final class ApiShapes {
+  /** Consumers list the same shards again and again, and numbers of 128 bits are slow to spell. */
+  private static final Memo<List<HashKey>, HashKeyRange> RANGES = new Memo<>(4_096);
+
   private ApiShapes() {}
 
   static List<StreamRecord> records(ShardDefinition shard, RecordPage page, boolean isEncrypted) {
@@ -46,9 +51,17 @@ final class ApiShapes {
   }
 
   static HashKeyRange hashKeyRange(ShardDefinition shard) {
-    return HashKeyRange.newBuilder()
-        .setStartingHashKey(Lineage.first(shard).toString())
-        .setEndingHashKey(Lineage.last(shard).toString())
-        .build();
+    List<HashKey> hashes =
+        List.of(HashKey.of(shard.getFirstHash()), HashKey.of(shard.getLastHash()));
+    HashKeyRange range = RANGES.find(hashes);
+    if (range == null) {
+      range =
+          HashKeyRange.newBuilder()
+              .setStartingHashKey(Lineage.first(shard).toString())
+              .setEndingHashKey(Lineage.last(shard).toString())
+              .build();
+      RANGES.keep(hashes, range);
+    }
+    return range;
   }
 }

@@ -78,7 +78,7 @@ public final class KinesisProtocol implements StreamingProtocol {
   }
 
   @Override
-  public boolean hasLargeAnswers() {
+  public boolean readsBulk() {
     return true;
   }
 

@@ -12,6 +12,7 @@ import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.catalogue.BusyPartitions;
 import io.tern.state.catalogue.DataPartitions;
+import io.tern.state.catalogue.PackedPartitions;
 import io.tern.state.catalogue.ServiceDefinitions;
 import java.util.List;
 import java.util.SortedMap;
@@ -56,15 +57,24 @@ public final class StreamEdits {
     this.commands = commands;
   }
 
-  /** Plans shards for that definition. A stream's id picks the partition of its first shard. */
+  /**
+   * Plans shards for that definition. A stream's id picks the partition of its first shard. The
+   * partitions that queues share come last, because large writes would delay them.
+   */
   public Lineage lineage(StreamDefinition.Builder stream) {
     List<PartitionId> existing = mirror.cluster().existing();
+    List<PartitionId> ofQueues =
+        !mirror.cluster().packsQueues()
+            ? List.of()
+            : PackedPartitions.of(mirror.resource(PackedPartitions.KEY).orElse(null)).usable();
     long turn = stream.getId() + stream.getNextShard();
     List<Integer> partitions =
         DataPartitions.ranked(
                 existing,
                 mirror.resource(BusyPartitions.KEY).orElse(null),
-                each -> Math.floorMod(each.number() - 1 - turn, existing.size()))
+                each ->
+                    Math.floorMod(each.number() - 1 - turn, existing.size())
+                        + (ofQueues.contains(each) ? existing.size() : 0))
             .stream()
             .map(PartitionId::number)
             .toList();

@@ -39,12 +39,15 @@ record MappingWork(Mappings mappings) implements BackgroundWork<Mapping> {
   }
 
   @Override
+  public String name(Mapping mapping) {
+    return BackgroundWork.shortName(source(mapping))
+        + " → "
+        + BackgroundWork.shortName(mapping.function());
+  }
+
+  @Override
   public void describe(Mapping mapping, ResourceSummary.Builder summary) {
     summary
-        .setName(
-            BackgroundWork.shortName(source(mapping))
-                + " → "
-                + BackgroundWork.shortName(mapping.function()))
         .putDetails("UUID", mapping.uuid())
         .putDetails("Batch size", Integer.toString(mapping.configuration().getBatchSize()));
   }

@@ -24,7 +24,6 @@ import io.tern.proto.console.ReaderStats;
 import io.tern.proto.streams.ShardDefinition;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
-import io.tern.state.catalogue.QueueDefinition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -142,7 +141,11 @@ public final class Mappings implements LeaderComponent, AutoCloseable {
    */
   public CompletableFuture<?> awaitLeaders(Mapping mapping) {
     Stream<PartitionId> ofQueue =
-        mapping.queue().flatMap(node.mirror()::find).map(QueueDefinition::partition).stream();
+        mapping
+            .queue()
+            .flatMap(node.mirror()::find)
+            .map(node.mirror().cluster()::runnerOf)
+            .stream();
     Stream<PartitionId> ofStream =
         mapping.stream().flatMap(streams.directory()::known).stream()
             .flatMap(stream -> stream.definition().getShardsList().stream())

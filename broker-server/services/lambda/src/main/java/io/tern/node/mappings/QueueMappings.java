@@ -97,7 +97,7 @@ final class QueueMappings implements LeaderComponent {
     }
     return node.router()
         .ask(
-            queue.partition(),
+            node.mirror().cluster().runnerOf(queue),
             STATS,
             ReaderStatsRequest.newBuilder().addReaders(mapping.id()).build())
         .thenApply(result ->
@@ -109,7 +109,7 @@ final class QueueMappings implements LeaderComponent {
             stats.getRecordsBehind() == 0
                 ? CompletableFuture.completedFuture(stats.build())
                 : queues
-                    .peek(queue, new PeekedRows.Look(queue.queue(), false, 0, 1, 1))
+                    .peek(queue.activeParts(), new PeekedRows.Look(queue.queue(), false, 0, 1, 1))
                     .thenApply(oldest -> stats.setMillisBehind(ageMillis(oldest)).build()))
         .orTimeout(MappingLimits.ASK_MILLIS, TimeUnit.MILLISECONDS)
         .exceptionally(_ -> ReaderStats.newBuilder().setIncomplete(true).build());

@@ -15,8 +15,10 @@ import io.tern.node.sqs.Consuming;
 import io.tern.proto.lambda.ScalingConfig;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.QueueMoveLimits;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,6 +31,9 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class QueuePoller {
   private static final long POLL_MILLIS = 20_000;
+
+  private static final CompletableFuture<ReceivedMessages> NO_POLL =
+      CompletableFuture.failedFuture(new CancellationException());
 
   /** Within a window, so that a clock that a test advances is noticed. */
   private static final long WINDOW_POLL_MILLIS = 1_000;
@@ -69,7 +74,8 @@ final class QueuePoller {
   private final String refusal;
 
   private volatile boolean isStopped;
-  private volatile CompletableFuture<?> poll = CompletableFuture.completedFuture(null);
+  private volatile CompletableFuture<ReceivedMessages> poll = NO_POLL;
+  private volatile boolean isHandedOver;
 
   QueuePoller(Mapping mapping, QueueDefinition queue, Ports ports, Shared shared) {
     this.mapping = mapping;
@@ -124,8 +130,27 @@ final class QueuePoller {
    */
   void stopReceiving() {
     isStopped = true;
-    poll.cancel(false);
+    endPoll();
     thread.interrupt();
+  }
+
+  /**
+   * For a poller whose work passes to another node. A message that is just arriving still goes to
+   * the function, because giving it back would use up one of its receives.
+   */
+  void handOver() {
+    isHandedOver = true;
+    stopReceiving();
+    CompletableFuture.delayedExecutor(QueueMoveLimits.END_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+        .execute(this::stop);
+  }
+
+  private void endPoll() {
+    if (isHandedOver) {
+      ports.queues().endWait(queue, poll);
+    } else {
+      poll.cancel(false);
+    }
   }
 
   private void run() {
@@ -197,11 +222,11 @@ final class QueuePoller {
         ports.queues().receive(queue, HeldMessage.request(queue, most, hiddenMillis, waitMillis));
     poll = answer;
     if (isStopped) {
-      answer.cancel(false);
+      endPoll();
     }
     // Not interruptible: messages that arrive as it is stopped have to be given back.
     List<HeldMessage> messages = HeldMessage.of(ports.queues(), queue, answer.join());
-    poll = CompletableFuture.completedFuture(null);
+    poll = NO_POLL;
     ports
         .queues()
         .recorder()

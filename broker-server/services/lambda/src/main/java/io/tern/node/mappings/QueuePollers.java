@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Runs the pollers of the queues whose first part is in one partition, during one term. */
+/** Runs the pollers that are assigned to one partition, during one term. */
 final class QueuePollers implements LeaderTask {
   private final PartitionId partition;
   private final CatalogueMirror mirror;
@@ -44,14 +44,14 @@ final class QueuePollers implements LeaderTask {
     Map<Long, QueuePoller> next = new HashMap<>();
     for (Mapping mapping : directory.all()) {
       QueueDefinition queue = mapping.queue().flatMap(mirror::find).orElse(null);
-      if (queue == null || !queue.partition().equals(partition)) {
+      if (queue == null || !mirror.cluster().runnerOf(queue).equals(partition)) {
         continue;
       }
       QueuePoller poller = obsolete.remove(mapping.id());
       if (poller == null) {
         poller = start(mapping, queue, shared(mapping));
       } else if (!poller.mapping().equals(mapping)
-          || !poller.queue().equals(queue)
+          || !hasSameSettings(poller.queue(), queue)
           || poller.isOutdated()) {
         QueuePoller earlier = poller;
         poller = start(mapping, queue, earlier.shared());
@@ -61,6 +61,13 @@ final class QueuePollers implements LeaderTask {
     }
     obsolete.values().forEach(QueuePoller::stop);
     pollers = next;
+  }
+
+  /** A move of the queue is no reason to interrupt a receive, which follows it by itself. */
+  private static boolean hasSameSettings(QueueDefinition one, QueueDefinition other) {
+    return one.queue().equals(other.queue())
+        && one.attributes().equals(other.attributes())
+        && one.tags().equals(other.tags());
   }
 
   private QueuePoller.Shared shared(Mapping mapping) {
@@ -96,7 +103,7 @@ final class QueuePollers implements LeaderTask {
   @Override
   public synchronized void close() {
     isClosed = true;
-    pollers.values().forEach(QueuePoller::stop);
+    pollers.values().forEach(QueuePoller::handOver);
     pollers = Map.of();
   }
 }

@@ -14,7 +14,6 @@ import io.tern.proto.links.Remote;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
 import io.tern.state.TopicDefinitionCommand.PutResource;
-import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.limits.ErrorCode;
@@ -163,7 +162,7 @@ final class LinkDirectory {
 
   /** The partition whose leader runs the link. Without a queue, the catalogue's reports that. */
   PartitionId home(LinkDefinition link) {
-    return mirror.find(link.queue()).map(QueueDefinition::partition).orElse(PartitionId.CATALOGUE);
+    return mirror.find(link.queue()).map(mirror.cluster()::runnerOf).orElse(PartitionId.CATALOGUE);
   }
 
   /** Completes when the mirror has everything acknowledged before now. */

@@ -35,7 +35,7 @@ record ScheduleLists(
   /** A position is a group, a slash and a name. It is empty at the end of the list. */
   private record Found(List<Row> rows, String position) {}
 
-  private record Row(Timer timer, List<DeliveryFailure> failures) {}
+  private record Row(Timer timer, GetScheduleResult settings, List<DeliveryFailure> failures) {}
 
   void addTo(OperationHandlers table) {
     table.add(
@@ -62,7 +62,7 @@ record ScheduleLists(
             each -> !request.hasState() || request.getState().equals(each.getState()));
     ListSchedulesResult.Builder result = ListSchedulesResult.newBuilder();
     for (Row row : found.rows()) {
-      GetScheduleResult settings = Schedule.stored(row.timer()).getSettings();
+      GetScheduleResult settings = row.settings();
       SameFields.copy(settings, result.addSchedulesBuilder())
           .getTargetBuilder()
           .setArn(settings.getTarget().getArn());
@@ -135,11 +135,12 @@ record ScheduleLists(
               page.getFailuresList().stream()
                   .filter(each -> each.getSender().equals(timer.getName()))
                   .toList();
-          if (filter.test(Schedule.stored(timer).getSettings())) {
+          GetScheduleResult settings = Schedule.stored(timer).getSettings();
+          if (filter.test(settings)) {
             if (found.size() == most) {
               return new Found(found, name + "/" + question.getAfter());
             }
-            found.add(new Row(timer, failures));
+            found.add(new Row(timer, settings, failures));
           }
           question.setAfter(timer.getName());
         }

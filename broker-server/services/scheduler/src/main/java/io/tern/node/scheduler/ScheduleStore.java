@@ -234,7 +234,11 @@ final class ScheduleStore implements LeaderComponent {
   }
 
   private static Timer withoutInput(Timer timer) {
-    StoredSchedule.Builder shown = Schedule.stored(timer).toBuilder();
+    StoredSchedule stored = Schedule.stored(timer);
+    if (stored.getSettings().getTarget().getInput().isEmpty()) {
+      return timer;
+    }
+    StoredSchedule.Builder shown = stored.toBuilder();
     shown.getSettingsBuilder().getTargetBuilder().clearInput();
     return timer.toBuilder().setDefinition(shown.build().toByteString()).build();
   }

@@ -86,7 +86,7 @@ final class LaneMemory {
     return receiveWith(memory, memory.request(largestBytes(to)), to, 1, attempts)
         .whenComplete((_, _) -> {
           isOnTrial = false;
-          ports.permits().newcomers().release(largestBytes(to));
+          ports.permits().newcomers().release(to.topic().topic(), largestBytes(to));
           wake.run();
         });
   }

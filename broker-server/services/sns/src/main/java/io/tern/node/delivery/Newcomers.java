@@ -2,7 +2,9 @@ package io.tern.node.delivery;
 
 import io.tern.state.QueueId;
 import io.tern.state.TopicId;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +17,11 @@ final class Newcomers {
   /** Between a newcomer's arrival and its question whether it may try. */
   static final long WAIT_MILLIS = 250;
 
+  /** The last arrival from a topic that has no trial. */
   private @Nullable QueueId latest;
+
   private final Map<TopicId, QueueId> latestOfTopic = new HashMap<>();
+  private final List<TopicId> topicsOnTrial = new ArrayList<>();
   private final long limitBytes;
   private long freeBytes;
 
@@ -33,20 +38,26 @@ final class Newcomers {
    */
   synchronized void arrived(TopicId topic, QueueId lane) {
     latestOfTopic.put(topic, lane);
-    latest = lane;
+    if (!topicsOnTrial.contains(topic)) {
+      latest = lane;
+    }
   }
 
   /** If it may try, {@link #release} must follow. */
   synchronized boolean admits(TopicId topic, QueueId lane, boolean stillWaits, long bytes) {
     boolean isLastOfTopic = latestOfTopic.remove(topic, lane);
-    // Many topics may start together too, and must leave room for a later one.
-    long keptBytes = lane.equals(latest) ? 0 : limitBytes / 2;
+    // Many topics may start together, or one topic in waves; they must leave room for a later one.
+    long keptBytes = lane.equals(latest) && !topicsOnTrial.contains(topic) ? 0 : limitBytes / 2;
     boolean isAdmitted = stillWaits && isLastOfTopic && bytes <= freeBytes - keptBytes;
-    freeBytes -= isAdmitted ? bytes : 0;
+    if (isAdmitted) {
+      freeBytes -= bytes;
+      topicsOnTrial.add(topic);
+    }
     return isAdmitted;
   }
 
-  synchronized void release(long bytes) {
+  synchronized void release(TopicId topic, long bytes) {
+    topicsOnTrial.remove(topic);
     freeBytes += bytes;
   }
 }

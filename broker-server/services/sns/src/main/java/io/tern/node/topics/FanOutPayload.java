@@ -25,11 +25,6 @@ final class FanOutPayload implements OutboxPayload {
   }
 
   @Override
-  public boolean mayGather() {
-    return true;
-  }
-
-  @Override
   public Optional<Whole> recall(PartitionId destination, OutboxEntry entry) {
     TopicCrossing.FanOut fanOut = (TopicCrossing.FanOut) entry.crossing();
     return QueueLeaderTask.of(term)

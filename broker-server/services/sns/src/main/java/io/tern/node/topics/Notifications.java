@@ -15,7 +15,6 @@ import io.tern.topics.envelope.LambdaEvent;
 import io.tern.topics.envelope.Links;
 import io.tern.topics.envelope.Notice;
 import io.tern.topics.envelope.QueueRendering;
-import io.tern.topics.envelope.RsaSigner;
 import io.tern.topics.envelope.Signer;
 import io.tern.topics.envelope.SigningIdentity;
 import io.tern.topics.envelope.SubscriptionArns;
@@ -183,7 +182,7 @@ public final class Notifications implements NotificationRendering {
     if (known == null || !known.keyId().equals(key.id())) {
       Signer signer =
           new SignatureCache(
-              new RsaSigner(SigningIdentity.of(mirror.keyring().definitions().open(key))));
+              new FastestSigner(SigningIdentity.of(mirror.keyring().definitions().open(key))));
       Envelope envelope = new Envelope(signer, links);
       known =
           new Signing(

@@ -9,6 +9,7 @@ import io.tern.state.TopicCommand.Publish;
 import io.tern.state.TopicId;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.WaitingRoom;
 import io.tern.support.Backoff;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,7 +86,7 @@ final class PublishLanes {
     Call call = new Call(commands, queueMillis.getAsLong() + Limits.MATCHING_MILLIS, bytes);
     int allCommands = waitingCommands.addAndGet(commands.size());
     long allBytes = waitingBytes.addAndGet(bytes);
-    if (allCommands > Limits.WAITING_COMMANDS || allBytes > Limits.WAITING_BYTES) {
+    if (WaitingRoom.refuses(bytes, allCommands, allBytes)) {
       call.leave();
       return CompletableFuture.failedFuture(
           RaftFailure.unavailable("Too many messages are waiting to be matched to subscriptions"));

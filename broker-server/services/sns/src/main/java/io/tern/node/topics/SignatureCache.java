@@ -2,13 +2,14 @@ package io.tern.node.topics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tern.node.memory.BoundedMaps;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.tern.state.limits.Limits;
 import io.tern.topics.envelope.Signer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.Map;
+import java.util.concurrent.ExecutionException;
 
 /**
  * The newest signatures of one key: all subscribers of a message get the same one, and it costs
@@ -18,7 +19,8 @@ final class SignatureCache implements Signer {
   private static final int DIGEST_BYTES = 16;
 
   private final Signer signer;
-  private final Map<String, String> signatures = BoundedMaps.of(Limits.REMEMBERED_SIGNATURES);
+  private final Cache<String, String> signatures =
+      CacheBuilder.newBuilder().maximumSize(Limits.REMEMBERED_SIGNATURES).build();
 
   SignatureCache(Signer signer) {
     this.signer = signer;
@@ -26,14 +28,13 @@ final class SignatureCache implements Signer {
 
   @Override
   public String sign(int version, String stringToSign) {
-    String key = version + digest(stringToSign);
-    // Guava's computeIfAbsent may hold the map's lock, and then only one thread would sign.
-    String signature = signatures.get(key);
-    if (signature == null) {
-      signature = signer.sign(version, stringToSign);
-      signatures.put(key, signature);
+    // Subscribers that are woken together wait for the one that signs. Other messages do not.
+    try {
+      return signatures.get(
+          version + digest(stringToSign), () -> signer.sign(version, stringToSign));
+    } catch (ExecutionException impossible) {
+      throw new IllegalStateException("A signer throws no checked exception", impossible);
     }
-    return signature;
   }
 
   @Override

@@ -69,7 +69,7 @@ record TargetRoute(
     }
 
     private static boolean isSpread(@Nullable QueueDefinition queue) {
-      return queue != null && queue.parts() > 1;
+      return queue != null && queue.partitions().size() > 1 && queue.openParts().size() > 1;
     }
   }
 
@@ -85,14 +85,15 @@ record TargetRoute(
 
   static Way way(
       TopicSubscriber subscriber, QueueDefinition queue, @Nullable QueueDefinition deadLetter) {
+    QueuePart first = queue.openParts().getFirst();
     return new Way(
         new FanOutTarget(
             subscriber.subscription(),
             subscriber.protocol(),
             subscriber.raw(),
-            queue.queue(),
-            queue.partition(),
-            deadLetter == null ? null : deadLetterTarget(deadLetter.part(0)),
+            first.queue(),
+            first.partition(),
+            deadLetter == null ? null : deadLetterTarget(deadLetter.openParts().getFirst()),
             null),
         Memory.of(queue),
         queue,

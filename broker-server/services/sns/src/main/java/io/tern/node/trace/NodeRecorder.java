@@ -181,8 +181,8 @@ final class NodeRecorder implements Recorder, AutoCloseable {
     events.stream()
         .map(each -> shortened(each).build())
         .collect(
-            Collectors.groupingBy(
-                each -> queue.part(new QueueId(each.getQueue()).partIndex()).partition()))
+            Collectors.groupingBy(each ->
+                mirror.newest(queue).part(new QueueId(each.getQueue()).partIndex()).partition()))
         .forEach((partition, own) ->
             own.stream()
                 .gather(Gatherers.windowFixed(TraceLimits.CALL_EVENTS))

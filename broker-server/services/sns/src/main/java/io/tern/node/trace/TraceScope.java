@@ -66,9 +66,7 @@ final class TraceScope {
   private void addQueue(QueueDefinition queue) {
     if (authorizer.allows(caller, AccessRequest.of("sqs:ReceiveMessage", caller.region(), queue))) {
       queues.put(queue.queue(), queue.name());
-      for (int index = 0; index < queue.parts(); index++) {
-        partsIn(queue.part(index).partition()).add(queue.part(index).queue().number());
-      }
+      queue.allParts().forEach(part -> partsIn(part.partition()).add(part.queue().number()));
     } else if (queue.name().account().equals(caller.account())) {
       isPartial = true;
     } else {

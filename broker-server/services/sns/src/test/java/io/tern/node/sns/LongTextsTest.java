@@ -14,8 +14,10 @@ import io.tern.node.config.PushConfig;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
 import io.tern.node.delivery.PushChecks;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.queues.QueueRouter;
+import io.tern.node.queues.Recorder;
 import io.tern.node.sns.LongRequests.LongRequest;
 import io.tern.node.sqs.SqsApi;
 import io.tern.proto.sns.CreatePlatformApplicationRequest;
@@ -238,11 +240,17 @@ class LongTextsTest {
             WallClock.system());
     return SqsApi.of(
             catalogue.router(),
-            new QueueRouter(catalogue.router(), timer),
+            new QueueRouter(
+                catalogue.router(),
+                queues.mirror(),
+                () -> CompletableFuture.completedFuture(null),
+                timer,
+                Recorder.OFF),
             queues,
             TestAccess.open(new TernConfig.Identity(LedCatalogue.ACCOUNT, REGION, "", false))
                 .authorizer(queues),
             new ResourceSamples(),
+            new MemoryShare(1 << 20),
             LedCatalogue.SEALING_KEY,
             true)
         .table()

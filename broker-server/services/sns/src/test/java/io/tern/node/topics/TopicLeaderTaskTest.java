@@ -279,7 +279,9 @@ class TopicLeaderTaskTest {
 
   private static String text(ReceivedMessages.Message message) {
     try {
-      return MessageContent.parseFrom(message.stored().plainContent().array()).getBody();
+      return MessageContent.parseFrom(message.stored().plainContent().array())
+          .getBodyUtf8()
+          .toStringUtf8();
     } catch (InvalidProtocolBufferException damaged) {
       throw new AssertionError(damaged);
     }

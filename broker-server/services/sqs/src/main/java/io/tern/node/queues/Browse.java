@@ -1,7 +1,6 @@
 package io.tern.node.queues;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
 import io.tern.disk.PeekedRow;
 import io.tern.disk.PeekedRows;
 import io.tern.disk.StoredContent;
@@ -124,21 +123,21 @@ final class Browse {
             ? bodies.plain(queue, row.message()).orElse(null)
             : null;
     readBytes += (stored == null ? row.message() : stored).content().bytes();
-    if (stored == null || !isSought(row, stored)) {
+    if (stored == null) {
       return;
     }
-    UnknownFieldSet fields = contents.fieldsOfQueue(stored.plainContent());
-    ByteString body =
-        ByteString.copyFrom(
-            fields.getField(MessageContent.BODY_FIELD_NUMBER).getLengthDelimitedList());
+    MessageContent content = contents.ofQueue(stored.plainContent());
+    if (!isSought(row, content)) {
+      return;
+    }
     StoredMessage shown =
-        call.getPreviewBytes() == 0 ? stored : MessageBodies.with(stored, preview(fields, body));
+        call.getPreviewBytes() == 0 ? stored : MessageBodies.with(stored, preview(content));
     foundBytes += shown.content().bytes();
-    MessageOrigin origin = origin(row, shown);
+    MessageOrigin origin = origin(row, content);
     answer
         .addMessagesBuilder()
         .setPeeked(PeekCodec.message(PeekedMessages.of(row, shown, nowMillis)))
-        .setBodyBytes(body.size())
+        .setBodyBytes(content.getBodyUtf8().size())
         .setPublishedId(origin.getPublishedId())
         .setTopicArn(origin.getTopicArn())
         .setSubscription(subscriptionOf(row.message().content()));
@@ -153,18 +152,16 @@ final class Browse {
     };
   }
 
-  /** Only a search makes text of a whole body, which takes longer than reading it. */
-  private boolean isSought(PeekedRow row, StoredMessage stored) {
-    return call.getContains().isEmpty()
-        || search.finds(contents.ofQueue(stored.plainContent()), stored.group())
-        || search.id().filter(id -> Origins.includes(origin(row, stored), id)).isPresent();
+  private boolean isSought(PeekedRow row, MessageContent content) {
+    return search.finds(content, row.message().group())
+        || search.id().filter(id -> Origins.includes(origin(row, content), id)).isPresent();
   }
 
-  private MessageOrigin origin(PeekedRow row, StoredMessage plain) {
+  private MessageOrigin origin(PeekedRow row, MessageContent content) {
     return bodies
         .notification(row.message().content())
         .map(whole -> Origins.of(whole.getMessage(), whole.getSubscription()))
-        .orElseGet(() -> contents.ofQueue(plain.plainContent()).getOrigin());
+        .orElse(content.getOrigin());
   }
 
   private boolean isInState(PeekedMessages.Message message) {
@@ -178,21 +175,17 @@ final class Browse {
   }
 
   /** The cut is between two characters. */
-  private Bytes preview(UnknownFieldSet fields, ByteString body) {
+  private Bytes preview(MessageContent content) {
+    ByteString body = content.getBodyUtf8();
     int end = Math.min(call.getPreviewBytes(), body.size());
     while (end < body.size() && (body.byteAt(end) & 0xC0) == 0x80) {
       end--;
     }
-    UnknownFieldSet rest =
-        fields.toBuilder()
-            .clearField(MessageContent.BODY_FIELD_NUMBER)
-            .clearField(MessageContent.ATTRIBUTES_FIELD_NUMBER)
-            .clearField(MessageContent.TRACE_HEADER_FIELD_NUMBER)
-            .build();
     return contents.seal(
-        MessageContent.newBuilder()
-            .setBodyBytes(body.substring(0, end))
-            .setUnknownFields(rest)
+        content.toBuilder()
+            .setBodyUtf8(body.substring(0, end))
+            .clearAttributes()
+            .clearTraceHeader()
             .build());
   }
 }

@@ -11,11 +11,12 @@ import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.QueuePart;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * A message that a mapping or a link has received. Its size is known, but its content stays in the
- * queue until memory is reserved for it, and can be read again without another receive. One thread
- * uses it at a time.
+ * A message that a mapping, a link or a large receive has taken. Its size is known, but its content
+ * stays in the queue until memory is reserved for it, and can be read again without another
+ * receive. One thread uses it at a time.
  */
 public final class HeldMessage {
   /** The contents that come with a receive, so that small messages need no second read. */
@@ -47,8 +48,7 @@ public final class HeldMessage {
     return switch (received) {
       case ReceivedMessages.Messages found ->
           found.messages().stream()
-              .map(each ->
-                  new HeldMessage(queues.partitions(), queue.part(found.part().partIndex()), each))
+              .map(each -> new HeldMessage(queues.partitions(), queues.part(queue, found), each))
               .toList();
       case ReceivedMessages.Refused refused ->
           throw new TernException(refused.code(), refused.detail());
@@ -87,21 +87,25 @@ public final class HeldMessage {
 
   /** The whole message, of which this keeps no copy; empty if it has left the queue. It blocks. */
   public Optional<ReceivedMessages.Message> read() {
+    return readLater().join();
+  }
+
+  /** The same without blocking. */
+  public CompletableFuture<Optional<ReceivedMessages.Message>> readLater() {
     ReceivedMessages.Message received = message;
     if (received.omittedBytes() == 0) {
       unload();
-      return Optional.of(received);
+      return CompletableFuture.completedFuture(Optional.of(received));
     }
     long number = delivery().number();
     return router
         .ask(
             part.partition(), QueueCalls.PEEK, new PeekedRows.Look(part(), false, number - 1, 1, 1))
-        .join()
-        .messages()
-        .stream()
-        .map(found -> found.received().stored())
-        .filter(stored -> stored.number() == number)
-        .findFirst()
-        .map(stored -> new ReceivedMessages.Message(delivery(), stored));
+        .thenApply(peeked ->
+            peeked.messages().stream()
+                .map(found -> found.received().stored())
+                .filter(stored -> stored.number() == number)
+                .findFirst()
+                .map(stored -> new ReceivedMessages.Message(received.delivery(), stored)));
   }
 }

@@ -18,7 +18,9 @@ public record MaximumSize(long messages, long bytes, boolean isSpread) {
   static MaximumSize of(QueueDefinition queue) {
     long messages = LimitTags.number(queue.tags().get(LimitTags.MESSAGES));
     long bytes = LimitTags.number(queue.tags().get(LimitTags.BYTES));
-    return messages == 0 && bytes == 0 ? NONE : new MaximumSize(messages, bytes, queue.parts() > 1);
+    return messages == 0 && bytes == 0
+        ? NONE
+        : new MaximumSize(messages, bytes, queue.activeParts().size() > 1);
   }
 
   /** The bytes that all queues of the account may hold together; 0 for no limit. */

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** Where queues are, as the catalogue's mirror says; for the leader tasks of a term. */
 public final class MirrorRoutes implements QueueRoutes {
@@ -30,7 +29,10 @@ public final class MirrorRoutes implements QueueRoutes {
   /** Each step of a task asks again, so the parts of a queue that is spread take turns. */
   @Override
   public Optional<MoveTarget> find(QueueName name) {
-    return mirror.find(name).map(queue -> queue.part(turns.next(queue.parts())).target(name));
+    return mirror
+        .find(name)
+        .map(QueueDefinition::openParts)
+        .map(open -> open.get(turns.next(open.size())).target(name));
   }
 
   @Override
@@ -38,9 +40,7 @@ public final class MirrorRoutes implements QueueRoutes {
     QueueDefinition queue = mirror.find(name).orElse(null);
     return queue == null || !queue.attributes().containsKey(QueueAttributes.FIFO_QUEUE)
         ? find(name).stream().toList()
-        : IntStream.range(0, queue.parts())
-            .mapToObj(index -> queue.part(index).target(name))
-            .toList();
+        : queue.openParts().stream().map(part -> part.target(name)).toList();
   }
 
   @Override

@@ -1,20 +1,26 @@
 package io.tern.node.queues;
 
+import io.tern.state.catalogue.PartState;
 import io.tern.state.limits.PollLimits;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
- * Chooses the part of a spread queue that a receive asks first: the one with the oldest messages,
- * as far as earlier answers show. Parts of about the same age take turns, so that they work in
- * parallel. The noisy groups of a fair queue count only while no part may have kept a quiet message
- * waiting. {@link SpreadPolls} keeps one for each queue. All times are of the wall clock.
+ * Chooses the part of a spread or moving queue that a receive asks first: a closed part with a
+ * backlog, or else the one with the oldest messages, as far as earlier answers show. Parts of about
+ * the same age take turns, so that they work in parallel. The noisy groups of a fair queue count
+ * only while no part may have kept a quiet message waiting. {@link SpreadPolls} keeps one for each
+ * queue. All times are of the wall clock.
  */
 final class PartChoice {
   private static final long ANSWERED = Long.MAX_VALUE;
 
   private static final long NONE = Long.MAX_VALUE;
 
+  private final List<PartState> states;
   private final PartRotation turns;
 
   /**
@@ -33,7 +39,12 @@ final class PartChoice {
 
   private long choices;
 
-  PartChoice(int parts, PartRotation turns) {
+  /**
+   * @param states of the parts that receivers ask
+   */
+  PartChoice(List<PartState> states, PartRotation turns) {
+    int parts = states.size();
+    this.states = states;
     this.turns = turns;
     this.oldestMillis = new long[parts];
     this.hasBacklog = new boolean[parts];
@@ -41,6 +52,9 @@ final class PartChoice {
     this.noisyMillis = new long[parts];
     Arrays.fill(askedMillis, ANSWERED);
     Arrays.fill(noisyMillis, NONE);
+    for (int part = 0; part < parts; part++) {
+      hasBacklog[part] = states.get(part) == PartState.CLOSED;
+    }
   }
 
   /**
@@ -49,8 +63,13 @@ final class PartChoice {
    */
   synchronized int next(long nowMillis) {
     int parts = oldestMillis.length;
-    if (++choices % PollLimits.RECEIVES_PER_PROBE == 0) {
+    boolean isProbe = ++choices % PollLimits.RECEIVES_PER_PROBE == 0;
+    boolean isDraining = IntStream.range(0, parts).anyMatch(part -> isDraining(part, nowMillis));
+    if (isProbe && (!isDraining || mayHideOlder())) {
       return (int) (choices / PollLimits.RECEIVES_PER_PROBE % parts);
+    }
+    if (isDraining) {
+      return oldestBacklog(nowMillis);
     }
     if (!hasNoisyBacklog()) {
       return oldest(oldestMillis, _ -> true, nowMillis);
@@ -61,6 +80,29 @@ final class PartChoice {
       }
     }
     return oldest(noisyMillis, part -> noisyMillis[part] != NONE, nowMillis);
+  }
+
+  /**
+   * A queue that has returned to a part may have its oldest messages there. One round of probes
+   * finds that out.
+   */
+  private boolean mayHideOlder() {
+    return states.indexOf(PartState.OPEN) < states.lastIndexOf(PartState.CLOSED)
+        && choices <= (long) PollLimits.RECEIVES_PER_PROBE * states.size();
+  }
+
+  /** Of the parts that are known to have a backlog; one that has not answered yet comes first. */
+  private int oldestBacklog(long nowMillis) {
+    return IntStream.range(0, hasBacklog.length)
+        .filter(part -> hasBacklog[part] && !isSilent(part, nowMillis))
+        .boxed()
+        .min(Comparator.comparingLong(part -> oldestMillis[part]))
+        .orElseThrow();
+  }
+
+  /** Its messages are usually older than those of the open parts, and must not wait for them. */
+  private boolean isDraining(int part, long nowMillis) {
+    return states.get(part) == PartState.CLOSED && hasBacklog[part] && !isSilent(part, nowMillis);
   }
 
   private boolean hasNoisyBacklog() {

@@ -102,8 +102,7 @@ final class QueueReadings {
   private void read(QueueDefinition queue, Round round) {
     QueueReading.Name name = new QueueReading.Name(queue.name().account(), queue.name().name());
     QueueReading sum = null;
-    for (int index = 0; index < queue.parts(); index++) {
-      QueuePart part = queue.part(index);
+    for (QueuePart part : queue.activeParts()) {
       Optional<QueueLeaderTask> leaderTask = leaderTasks.apply(part.partition());
       QueueFlow flow = traffic.take(part.queue());
       if (leaderTask.isPresent()) {

@@ -1,16 +1,17 @@
 package io.tern.node.queues;
 
 import io.tern.disk.PeekedRows;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;
 import io.tern.state.Command;
 import io.tern.state.Command.QueueCommand;
 import io.tern.state.PartitionId;
-import io.tern.state.QueueId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.QueuePart;
+import io.tern.state.limits.ErrorCode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 
 /**
  * The way of the API to the parts of a queue: whoever sends, receives or counts here need not know
@@ -27,42 +28,57 @@ import java.util.stream.IntStream;
  * PartitionRouter}.
  */
 public final class QueueRouter {
+  /**
+   * For the handle of a part that was made after the backup that this cluster was restored from.
+   */
+  private static final Reply UNKNOWN_PART =
+      new Reply.Rejected(ErrorCode.RECEIPT_HANDLE_IS_INVALID, "");
+
   private final PartitionRouter router;
-  private final RoutedLeaders leaders;
-  private final SpreadPolls polls;
+  private final CatalogueMirror mirror;
+  private final Supplier<CompletableFuture<Void>> upToDate;
+  private final QueueReceives receives;
   private final Recorder recorder;
   private final PartRotation turns = new PartRotation();
 
-  public QueueRouter(PartitionRouter router, ScheduledExecutorService timer) {
-    this(router, timer, Recorder.OFF);
-  }
-
-  public QueueRouter(PartitionRouter router, ScheduledExecutorService timer, Recorder recorder) {
+  /**
+   * @param upToDate ends when the mirror has everything that was acknowledged before
+   */
+  public QueueRouter(
+      PartitionRouter router,
+      CatalogueMirror mirror,
+      Supplier<CompletableFuture<Void>> upToDate,
+      ScheduledExecutorService timer,
+      Recorder recorder) {
     this.recorder = recorder;
     this.router = router;
-    this.leaders = new RoutedLeaders(router);
-    this.polls = new SpreadPolls(leaders, timer, router.clock());
+    this.mirror = mirror;
+    this.upToDate = upToDate;
+    this.receives = new QueueReceives(router, mirror, timer);
   }
 
   /**
-   * The part for the messages of one call to a standard queue: one that this node leads, if there
-   * is any, else each in its turn.
+   * The part for the messages of one call to a standard queue: each open one in its turn. A queue
+   * that its owner has spread prefers a part that this node leads; a widened one cannot, because it
+   * would then stay in its saturated partition.
    */
   public QueuePart partInTurn(QueueDefinition queue) {
-    int parts = queue.parts();
-    int first = parts == 1 ? 0 : turns.next(parts);
-    for (int i = 0; i < parts && parts > 1; i++) {
-      QueuePart part = queue.part((first + i) % parts);
+    List<QueuePart> open = mirror.newest(queue).openParts();
+    int first = open.size() == 1 ? 0 : turns.next(open.size());
+    for (int i = 0; i < open.size() && queue.declaredParts() > 1; i++) {
+      QueuePart part = open.get((first + i) % open.size());
       if (router.term(part.partition()).isPresent()) {
         return part;
       }
     }
-    return queue.part(first);
+    return open.get(first);
   }
 
   /** Gives one part its command. */
   public CompletableFuture<Reply> send(QueueDefinition queue, QueueCommand command) {
-    return router.send(partition(queue, command), command);
+    return knows(queue, command)
+        ? router.send(partition(queue, command), command)
+        : execute(queue, List.of(command)).thenApply(List::getFirst);
   }
 
   /**
@@ -71,16 +87,31 @@ public final class QueueRouter {
    */
   public CompletableFuture<List<Reply>> execute(
       QueueDefinition queue, List<? extends QueueCommand> commands) {
+    if (knows(queue, commands)) {
+      return atParts(queue, commands);
+    }
+    QueueDefinition newest = mirror.newest(queue);
+    // A receipt handle may come from a node whose mirror is ahead.
+    return knows(newest, commands)
+        ? atParts(newest, commands)
+        : upToDate.get().thenCompose(_ -> atParts(mirror.newest(queue), commands));
+  }
+
+  private CompletableFuture<List<Reply>> atParts(
+      QueueDefinition queue, List<? extends QueueCommand> commands) {
+    Reply[] replies = new Reply[commands.size()];
     Map<PartitionId, List<Integer>> places = new LinkedHashMap<>();
     for (int place = 0; place < commands.size(); place++) {
-      places
-          .computeIfAbsent(partition(queue, commands.get(place)), _ -> new ArrayList<>())
-          .add(place);
+      QueueCommand command = commands.get(place);
+      if (knows(queue, command)) {
+        places.computeIfAbsent(partition(queue, command), _ -> new ArrayList<>()).add(place);
+      } else {
+        replies[place] = UNKNOWN_PART;
+      }
     }
-    if (places.size() == 1) {
+    if (places.size() == 1 && knows(queue, commands)) {
       return router.execute(places.keySet().iterator().next(), List.copyOf(commands));
     }
-    Reply[] replies = new Reply[commands.size()];
     List<CompletableFuture<?>> all = new ArrayList<>();
     places.forEach((partition, own) -> {
       List<Command> some = own.stream().<Command>map(commands::get).toList();
@@ -100,9 +131,15 @@ public final class QueueRouter {
   /** Receives from any part, waiting if the request says so; cancelling ends the wait. */
   public CompletableFuture<ReceivedMessages> receive(
       QueueDefinition queue, ReceiveRequest request) {
-    return queue.parts() == 1
-        ? leaders.receive(queue.partition(), request)
-        : polls.receive(queue, request);
+    return receives.receive(queue, request);
+  }
+
+  /**
+   * Has that receive answered soon, with what there is. Cancelling it would give back messages that
+   * are already on their way, which uses up one of their receives.
+   */
+  public void endWait(QueueDefinition queue, CompletableFuture<ReceivedMessages> receive) {
+    receives.endWait(queue, receive);
   }
 
   /** Makes messages visible again that were received for somebody who does not get them. */
@@ -110,31 +147,28 @@ public final class QueueRouter {
     var _ = execute(queue, messages.givenBack());
   }
 
-  /** Counts of all parts together; empty when a partition does not hold its part. */
+  /** Counts of all active parts together; empty when a partition does not hold its part. */
   public CompletableFuture<Optional<QueueCounts>> inspect(QueueDefinition queue) {
-    CompletableFuture<Optional<QueueCounts>> sum =
-        router.ask(queue.partition(), QueueCalls.INSPECT, queue.queue());
-    for (int index = 1; index < queue.parts(); index++) {
-      QueuePart part = queue.part(index);
-      sum =
-          sum.thenCombine(
-              router.ask(part.partition(), QueueCalls.INSPECT, part.queue()),
-              (one, other) -> one.flatMap(counts -> other.map(counts::plus)));
-    }
-    return sum;
+    return mirror.newest(queue).activeParts().stream()
+        .map(this::inspect)
+        .reduce((sum, next) ->
+            sum.thenCombine(next, (one, other) -> one.flatMap(counts -> other.map(counts::plus))))
+        .orElseThrow();
   }
 
-  /** Shows messages as they lie at the leaders of all parts, by the time they were sent. */
-  public CompletableFuture<PeekedMessages> peek(QueueDefinition queue, PeekedRows.Look look) {
-    CompletableFuture<PeekedMessages> all = router.ask(queue.partition(), QueueCalls.PEEK, look);
-    for (int index = 1; index < queue.parts(); index++) {
-      QueuePart part = queue.part(index);
-      all =
-          all.thenCombine(
-              router.ask(part.partition(), QueueCalls.PEEK, look.in(part.queue())),
-              (one, other) -> one.with(other, look.newestFirst(), look.messages()));
-    }
-    return all;
+  /** Empty when the partition does not hold the part. */
+  public CompletableFuture<Optional<QueueCounts>> inspect(QueuePart part) {
+    return router.ask(part.partition(), QueueCalls.INSPECT, part.queue());
+  }
+
+  /** Shows messages as they lie at the leaders of these parts, by the time they were sent. */
+  public CompletableFuture<PeekedMessages> peek(List<QueuePart> parts, PeekedRows.Look look) {
+    return parts.stream()
+        .map(part -> router.ask(part.partition(), QueueCalls.PEEK, look.in(part.queue())))
+        .reduce((all, next) ->
+            all.thenCombine(
+                next, (one, other) -> one.with(other, look.newestFirst(), look.messages())))
+        .orElseThrow();
   }
 
   /** Searches one part at its leader; cancelling ends the search. */
@@ -160,14 +194,14 @@ public final class QueueRouter {
   }
 
   private static List<Command.PurgeQueue> purges(QueueDefinition queue, long intervalMillis) {
-    return IntStream.range(0, queue.parts())
-        .mapToObj(index -> new Command.PurgeQueue(queue.queue().part(index), intervalMillis))
+    return queue.allParts().stream()
+        .map(part -> new Command.PurgeQueue(part.queue(), intervalMillis))
         .toList();
   }
 
   /** Ends held polls early with nothing: the node is about to stop, or to be reset. */
   public void answerPolls() {
-    polls.answerAll();
+    receives.spread().answer(_ -> true);
   }
 
   /** Where consumers report what they do with messages. */
@@ -180,40 +214,23 @@ public final class QueueRouter {
   }
 
   int parkedPolls() {
-    return polls.parkedPolls();
+    return receives.spread().parkedPolls();
+  }
+
+  /** The part that messages were received from. */
+  QueuePart part(QueueDefinition queue, ReceivedMessages.Messages received) {
+    return mirror.newest(queue).part(received.part().partIndex());
+  }
+
+  private static boolean knows(QueueDefinition queue, List<? extends QueueCommand> commands) {
+    return commands.stream().allMatch(command -> knows(queue, command));
+  }
+
+  private static boolean knows(QueueDefinition queue, QueueCommand command) {
+    return command.queue().partIndex() < queue.partitions().size();
   }
 
   private static PartitionId partition(QueueDefinition queue, QueueCommand command) {
     return queue.part(command.queue().partIndex()).partition();
-  }
-
-  /** The leaders as {@link SpreadPolls} needs them. */
-  private record RoutedLeaders(PartitionRouter router) implements SpreadPolls.Leaders {
-    @Override
-    public CompletableFuture<ReceivedMessages> receive(
-        PartitionId partition, ReceiveRequest request) {
-      return router.poll(
-          partition,
-          QueueCalls.RECEIVE,
-          request,
-          unclaimed -> {
-            // A client with an attempt id will ask for the same messages again.
-            if (unclaimed instanceof ReceivedMessages.Messages taken
-                && !taken.messages().isEmpty()
-                && request.attemptId().isEmpty()) {
-              giveBack(partition, taken);
-            }
-          });
-    }
-
-    @Override
-    public CompletableFuture<Boolean> look(PartitionId partition, QueueId queue, long waitMillis) {
-      return router.ask(partition, QueueCalls.LOOK, ReceiveRequest.look(queue, waitMillis));
-    }
-
-    @Override
-    public void giveBack(PartitionId partition, ReceivedMessages.Messages messages) {
-      var _ = router.execute(partition, List.copyOf(messages.givenBack()));
-    }
   }
 }

@@ -33,6 +33,14 @@ public record ReceiveRequest(
         queue, maxMessages, visibilityMillis, millis, attemptId, contentBytes);
   }
 
+  /** The same for one part of the queue. */
+  ReceiveRequest of(QueueId part) {
+    return part.equals(queue)
+        ? this
+        : new ReceiveRequest(
+            part, maxMessages, visibilityMillis, waitMillis, attemptId, contentBytes);
+  }
+
   /** Only waits until there is something to receive, and leaves it there. */
   public static ReceiveRequest look(QueueId queue, long waitMillis) {
     return new ReceiveRequest(queue, 0, Command.QUEUE_DEFAULT, waitMillis, "");

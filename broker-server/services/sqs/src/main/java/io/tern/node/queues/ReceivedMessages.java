@@ -27,6 +27,16 @@ public sealed interface ReceivedMessages {
       return new Messages(part, List.of());
     }
 
+    /** Whether no content was left out. */
+    public boolean isWhole() {
+      for (Message message : messages) {
+        if (message.omittedBytes() > 0) {
+          return false;
+        }
+      }
+      return true;
+    }
+
     /** The commands that make them visible again at once. */
     public List<Command.ChangeVisibility> givenBack() {
       return messages.stream()

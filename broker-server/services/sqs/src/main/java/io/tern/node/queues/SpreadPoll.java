@@ -10,6 +10,7 @@ import io.tern.state.limits.ClusterLimits;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueAttributes;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ final class SpreadPoll {
   private final PartChoice choice;
   private final WallClock clock;
   private final QueueDefinition queue;
+  private final List<QueuePart> parts;
   private final ReceiveRequest request;
   private final CompletableFuture<ReceivedMessages> answer = new CompletableFuture<>();
   private final int first;
@@ -59,11 +61,12 @@ final class SpreadPoll {
     this.choice = choice;
     this.clock = clock;
     this.queue = queue;
+    this.parts = queue.activeParts();
     this.request = request;
     // An attempt that is repeated must come to the part that knows it.
     this.first =
         isAttempt()
-            ? Math.floorMod(request.attemptId().hashCode(), queue.parts())
+            ? Math.floorMod(request.attemptId().hashCode(), parts.size())
             : choice.next(clock.wallMillis());
     var _ = answer.whenComplete((_, _) -> cancelAttempt());
   }
@@ -93,17 +96,17 @@ final class SpreadPoll {
   void askNext() {
     boolean asksAll = request.waitMillis() == 0 || isAttempt();
     RaftFailure failure = lastHeadless;
-    if (headless == Math.min(ClusterLimits.HEADLESS_PARTS, queue.parts()) && failure != null) {
+    if (headless == Math.min(ClusterLimits.HEADLESS_PARTS, parts.size()) && failure != null) {
       answer.completeExceptionally(failure);
-    } else if (asked < (asksAll ? queue.parts() : Math.min(queue.parts(), 1 + headless))) {
-      QueuePart part = queue.part((first + asked) % queue.parts());
+    } else if (asked < (asksAll ? parts.size() : Math.min(parts.size(), 1 + headless))) {
+      QueuePart part = parts.get((first + asked) % parts.size());
       asked++;
       receive(part);
     } else if (request.waitMillis() > 0) {
       boolean again = waited;
       waited = true;
       room.park(this, again);
-    } else if (full == queue.parts()) {
+    } else if (full == parts.size()) {
       refuse(ErrorCode.OVER_LIMIT, "");
     } else {
       endWithNothing();
@@ -115,17 +118,9 @@ final class SpreadPoll {
     if (answer.isDone()) {
       return;
     }
-    choice.asked(part.queue().partIndex(), clock.wallMillis());
+    choice.asked(parts.indexOf(part), clock.wallMillis());
     CompletableFuture<ReceivedMessages> receive =
-        leaders.receive(
-            part.partition(),
-            new ReceiveRequest(
-                part.queue(),
-                request.maxMessages(),
-                request.visibilityMillis(),
-                0,
-                request.attemptId(),
-                request.contentBytes()));
+        leaders.receive(part.partition(), request.of(part.queue()).waiting(0));
     attempt = receive;
     if (answer.isDone()) {
       cancelAttempt();
@@ -135,7 +130,7 @@ final class SpreadPoll {
 
   private void received(
       QueuePart part, @Nullable ReceivedMessages found, @Nullable Throwable failure) {
-    learn(part.queue().partIndex(), found);
+    learn(parts.indexOf(part), found);
     switch (found) {
       case null -> failed(failure == null ? new IllegalStateException("no answer") : failure);
       case Messages messages when messages.messages().isEmpty() -> askNext();

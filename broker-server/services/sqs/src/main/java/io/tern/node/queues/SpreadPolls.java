@@ -4,6 +4,7 @@ import io.tern.node.config.WallClock;
 import io.tern.node.memory.BoundedMaps;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueId;
+import io.tern.state.catalogue.PartState;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.QueuePart;
 import io.tern.state.limits.ErrorCode;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * This node's receivers of queues that are spread. A message is hidden by a receive only, and a
@@ -40,6 +42,9 @@ final class SpreadPolls {
     /** Ends with true once there is something to receive, with false at the end of the wait. */
     CompletableFuture<Boolean> look(PartitionId partition, QueueId queue, long waitMillis);
 
+    /** Whether the queue's parts have changed since this definition. */
+    boolean isOutdated(QueueDefinition queue);
+
     /** Makes messages visible again that nobody got. */
     void giveBack(PartitionId partition, ReceivedMessages.Messages messages);
   }
@@ -58,14 +63,18 @@ final class SpreadPolls {
     }
   }
 
-  /** A queue that is spread further starts with a new {@link PartChoice}. */
-  private record Spread(QueueId queue, int parts) {}
+  /** A queue whose parts change starts with a new {@link PartChoice} and new looks. */
+  private record Spread(QueueId queue, List<PartState> states) {
+    static Spread of(QueueDefinition queue) {
+      return new Spread(queue.queue(), queue.layout().states());
+    }
+  }
 
   private final Leaders leaders;
   private final WallClock clock;
   private final ScheduledExecutorService timer;
   private final PartRotation turns = new PartRotation();
-  private final Map<QueueId, Waiting> waiting = new HashMap<>();
+  private final Map<Spread, Waiting> waiting = new HashMap<>();
   private final Map<Spread, PartChoice> choices = BoundedMaps.of(PollLimits.SPREAD_QUEUES);
   private int parked;
 
@@ -89,18 +98,23 @@ final class SpreadPolls {
 
   private synchronized PartChoice choice(QueueDefinition queue) {
     return choices.computeIfAbsent(
-        new Spread(queue.queue(), queue.parts()), spread -> new PartChoice(spread.parts(), turns));
+        Spread.of(queue),
+        _ -> new PartChoice(queue.activeParts().stream().map(queue::state).toList(), turns));
   }
 
-  /** Ends every wait with what there is: nothing. The node is about to stop. */
-  void answerAll() {
+  /** Ends every wait for these queues with what there is: nothing. */
+  void answer(Predicate<QueueDefinition> queues) {
     List<SpreadPoll> all = new ArrayList<>();
     synchronized (this) {
-      for (Waiting queue : waiting.values()) {
-        all.addAll(queue.polls);
-        parked -= queue.polls.size();
-        queue.polls.clear();
-      }
+      waiting
+          .values()
+          .forEach(queue -> {
+            if (!queue.polls.isEmpty() && queues.test(queue.polls.getFirst().queue())) {
+              all.addAll(queue.polls);
+              parked -= queue.polls.size();
+              queue.polls.clear();
+            }
+          });
     }
     all.forEach(SpreadPoll::endWithNothing);
   }
@@ -111,31 +125,32 @@ final class SpreadPolls {
 
   /** The poll found nothing where it asked; one that waited before comes first again. */
   private void park(SpreadPoll poll, boolean again) {
+    Spread spread = Spread.of(poll.queue());
     List<QueuePart> unseen = new ArrayList<>();
     boolean isOver;
     boolean isFull;
     synchronized (this) {
-      isOver = poll.over;
+      isOver = poll.over || leaders.isOutdated(poll.queue());
       isFull = parked >= Limits.PARKED_POLLS;
       if (!isOver && !isFull) {
-        Waiting queue = waiting.computeIfAbsent(poll.queue().queue(), _ -> new Waiting());
+        Waiting queue = waiting.computeIfAbsent(spread, _ -> new Waiting());
         queue.add(poll, again);
         parked++;
-        for (int index = 0; index < poll.queue().parts(); index++) {
-          if (!queue.looks.get(index)) {
-            queue.looks.set(index);
-            unseen.add(poll.queue().part(index));
+        for (QueuePart part : poll.queue().activeParts()) {
+          if (!queue.looks.get(part.queue().partIndex())) {
+            queue.looks.set(part.queue().partIndex());
+            unseen.add(part);
           }
         }
       }
     }
     if (isOver) {
-      // Its time came to an end while it asked.
+      // Its time came to an end, or the queue's parts changed, while it asked.
       poll.endWithNothing();
     } else if (isFull) {
       poll.refuse(ErrorCode.REQUEST_THROTTLED, "Too many requests are waiting on this node.");
     }
-    unseen.forEach(this::look);
+    unseen.forEach(part -> look(spread, part));
   }
 
   /** A poll that is not parked is asking, and what it finds decides the answer. */
@@ -148,14 +163,14 @@ final class SpreadPolls {
   /** The poll does not wait any more, nor again; false when it was not waiting. */
   private synchronized boolean leave(SpreadPoll poll) {
     poll.over = true;
-    Waiting queue = waiting.get(poll.queue().queue());
+    Waiting queue = waiting.get(Spread.of(poll.queue()));
     boolean found = queue != null && queue.polls.remove(poll);
     parked -= found ? 1 : 0;
     return found;
   }
 
   /** Looks at the part for as long as somebody waits and there is something at once. */
-  private void look(QueuePart part) {
+  private void look(Spread spread, QueuePart part) {
     boolean again = true;
     while (again) {
       CompletableFuture<Boolean> look =
@@ -163,13 +178,13 @@ final class SpreadPolls {
       if (!look.isDone()) {
         var _ =
             look.whenComplete((ready, failure) -> {
-              if (looked(part, failure == null && ready)) {
-                look(part);
+              if (looked(spread, part, failure == null && ready)) {
+                look(spread, part);
               }
             });
         return;
       }
-      again = looked(part, !look.isCompletedExceptionally() && look.join());
+      again = looked(spread, part, !look.isCompletedExceptionally() && look.join());
     }
   }
 
@@ -177,11 +192,11 @@ final class SpreadPolls {
    * Sends the receiver that has waited longest to a part that has something. The next look follows
    * it to the same leader, which counts who is on the way: n messages take n receivers.
    */
-  private boolean looked(QueuePart part, boolean ready) {
+  private boolean looked(Spread spread, QueuePart part, boolean ready) {
     SpreadPoll next;
     boolean again;
     synchronized (this) {
-      Waiting queue = waiting.get(part.queue().whole());
+      Waiting queue = waiting.get(spread);
       if (queue == null) {
         return false;
       }
@@ -190,14 +205,14 @@ final class SpreadPolls {
       again = !queue.polls.isEmpty();
       queue.looks.set(part.queue().partIndex(), again);
       if (queue.polls.isEmpty() && queue.looks.isEmpty()) {
-        waiting.remove(part.queue().whole());
+        waiting.remove(spread);
       }
     }
     if (next != null) {
       next.receive(part);
     } else if (again) {
       // The wait is over, or nobody leads there: not at once, for it may be so again.
-      var _ = timer.schedule(() -> look(part), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(() -> look(spread, part), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
       return false;
     }
     return again;

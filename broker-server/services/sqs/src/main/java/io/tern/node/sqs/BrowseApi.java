@@ -16,10 +16,12 @@ import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;
 import io.tern.protocols.TernException;
 import io.tern.state.QueueName;
+import io.tern.state.catalogue.PartState;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.BrowseLimits;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.GrpcLimits;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -63,16 +65,25 @@ final class BrowseApi {
             .setContains(request.getContains())
             .setState(state(request.getState()))
             .addAllNumbers(request.getNumbersList());
+    return find(caller, name, request.getPart())
+        .thenCompose(queue ->
+            ask(caller, queue, request.getPart(), call).thenApply(answer -> result(queue, answer)));
+  }
+
+  /** The caller may have learned of the part from a node whose mirror is ahead. */
+  private CompletableFuture<QueueDefinition> find(Caller caller, QueueName name, int part) {
     return directory
         .find(caller, name)
         .thenCompose(queue ->
-            ask(caller, queue, request.getPart(), call).thenApply(answer -> result(queue, answer)));
+            part < queue.partitions().size()
+                ? CompletableFuture.completedFuture(queue)
+                : directory.fresh(caller, name));
   }
 
   /** What the leader of that part finds; he stops when the caller has gone. */
   CompletableFuture<BrowseAnswer> ask(
       Caller caller, QueueDefinition queue, int part, BrowseCall.Builder call) {
-    Ranges.check("Part", part, 0, queue.parts() - 1, Ranges.BETWEEN);
+    Ranges.check("Part", part, 0, queue.partitions().size() - 1, Ranges.BETWEEN);
     CompletableFuture<BrowseAnswer> asked = queues.browse(queue.part(part), call);
     var _ = caller.gone().thenRun(() -> asked.cancel(false));
     return caller.bringHome(asked).thenApply(BrowseApi::unlessBusy);
@@ -107,7 +118,10 @@ final class BrowseApi {
             .setTotal(answer.getTotal())
             .setNext(answer.getNext())
             .setIncomplete(answer.getIncomplete())
-            .setParts(queue.parts());
+            .setParts(queue.partitions().size());
+    queue.activeParts().stream()
+        .sorted(Comparator.comparing(part -> queue.state(part) == PartState.OPEN))
+        .forEach(part -> result.addActiveParts(part.queue().partIndex()));
     for (BrowseAnswer.Found found : answer.getMessagesList()) {
       result
           .addMessagesBuilder()

@@ -31,21 +31,24 @@ public final class MessageApi {
 
   private final QueueRouter queues;
   private final GuardedPolls polls;
+  private final LargeReceives large;
   private final QueueDirectory directory;
   private final MessageContents contents;
   private final NewMessages outgoing;
   private final Settling settling;
 
   /** Makes the operations over parts that the batch operations share. */
-  public MessageApi(
+  MessageApi(
       QueueRouter queues,
       GuardedPolls polls,
+      LargeReceives large,
       QueueDirectory directory,
       MessageContents contents,
       NewMessages outgoing,
       Settling settling) {
     this.queues = queues;
     this.polls = polls;
+    this.large = large;
     this.directory = directory;
     this.contents = contents;
     this.outgoing = outgoing;
@@ -122,7 +125,11 @@ public final class MessageApi {
     directory.clients().received(queue.queue(), caller.identity());
     return polls
         .receive(
-            caller, queue, new ReceiveRequest(queue.queue(), most, visibility, wait, attemptId))
+            caller,
+            queue,
+            new ReceiveRequest(
+                queue.queue(), most, visibility, wait, attemptId, LargeReceives.EAGER_BYTES))
+        .thenCompose(found -> large.whole(caller, queue, found))
         .thenApply(found ->
             switch (found) {
               case ReceivedMessages.Messages messages -> {

@@ -79,7 +79,7 @@ final class MessageContents {
                 receipts.seal(
                     part, received.delivery().number(), received.delivery().receiveCount()))
             .setMd5OfBody(content.getBodyMd5())
-            .setBody(content.getBody());
+            .setBodyBytes(content.getBodyUtf8());
     if (content.getSenderId().equals(QueueRendering.SENDER_ID)) {
       keepToPermitted(message);
     }
@@ -98,8 +98,8 @@ final class MessageContents {
    * stored as references, so they meet the check of all other writers only here.
    */
   private void keepToPermitted(Message.Builder message) {
-    String permitted = MessageChecks.permitted(message.getBody());
-    if (!permitted.equals(message.getBody())) {
+    if (!MessageChecks.isPermitted(message.getBodyBytes().toByteArray())) {
+      String permitted = MessageChecks.permitted(message.getBody());
       message.setBody(permitted).setMd5OfBody(digests.ofBody(permitted));
     }
   }

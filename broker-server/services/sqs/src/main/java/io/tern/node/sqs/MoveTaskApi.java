@@ -92,7 +92,7 @@ final class MoveTaskApi {
     if (QueueAttributeViews.isFifo(queue) != QueueAttributeViews.isFifo(source)) {
       throw invalid("The source queue and destination queue must be of the same queue type.");
     }
-    if (queue.parts() > 1 && QueueAttributeViews.isFifo(queue)) {
+    if (queue.declaredParts() > 1 && QueueAttributeViews.isFifo(queue)) {
       // Only of dead letters the rules know the group, and those go back to their sources.
       throw invalid("A FIFO queue that is spread cannot be the destination.");
     }

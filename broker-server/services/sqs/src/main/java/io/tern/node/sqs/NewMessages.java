@@ -1,7 +1,6 @@
 package io.tern.node.sqs;
 
 import static io.tern.node.api.Replies.unexpected;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.tern.node.api.Caller;
@@ -54,6 +53,10 @@ public final class NewMessages {
               : request.getMessageSystemAttributesMap(),
           request.hasMessageGroupId() ? request.getMessageGroupId() : null,
           request.hasMessageDeduplicationId() ? request.getMessageDeduplicationId() : null);
+    }
+
+    long sizeBytes(byte[] bodyUtf8) {
+      return bodyUtf8.length + (attributes.isEmpty() ? 0 : MessageChecks.sizeBytes("", attributes));
     }
 
     String group() {
@@ -133,7 +136,7 @@ public final class NewMessages {
    */
   Message message(
       Caller caller, QueueDefinition queue, QueuePart turn, Parts parts, SendChecks.Way way) {
-    SendChecks.check(queue, parts, way);
+    byte[] utf8 = SendChecks.check(queue, parts, way);
     String trace = MessageChecks.traceHeader(parts.systemAttributes());
     String header = caller.traceHeader();
     if (trace.isEmpty() && header != null && MessageChecks.isTraceHeader(header)) {
@@ -145,7 +148,7 @@ public final class NewMessages {
             .setSenderId(caller.senderId())
             .setTraceHeader(caller.trace().header(trace, id));
     caller.trace().event().ifPresent(event -> content.getOriginBuilder().setEvent(event));
-    return encoded(queue, turn, parts, id, content);
+    return encoded(queue, turn, parts, utf8, id, content);
   }
 
   /** The same for a service that puts the message into the log itself. */
@@ -165,28 +168,32 @@ public final class NewMessages {
         .forEach((name, value) ->
             checked.putMessageAttributes(
                 MessageChecks.isReservedName(name) ? name.replaceFirst("\\.", "-") : name, value));
-    SendChecks.check(queue, BatchApi.parts(checked.build()), SendChecks.Way.ALONE);
+    byte[] utf8 = SendChecks.check(queue, BatchApi.parts(checked.build()), SendChecks.Way.ALONE);
     MessageContent.Builder content =
         MessageContent.newBuilder()
             .setSenderId(pulled.senderId())
             .setTraceHeader(MessageChecks.traceHeader(parts.systemAttributes()))
             .setFirstSentMillis(pulled.sentMillis());
-    return encoded(queue, turn, parts, pulled.id(), content).command();
+    return encoded(queue, turn, parts, utf8, pulled.id(), content).command();
   }
 
   /**
    * @param content says where the message comes from; the rest is added to it
    */
   private Message encoded(
-      QueueDefinition queue, QueuePart turn, Parts parts, UUID id, MessageContent.Builder content) {
+      QueueDefinition queue,
+      QueuePart turn,
+      Parts parts,
+      byte[] utf8,
+      UUID id,
+      MessageContent.Builder content) {
     boolean fifo = QueueAttributeViews.isFifo(queue);
-    byte[] utf8 = parts.body().getBytes(UTF_8);
     String md5 = digests.ofBody(utf8);
     String deduplicationId = fifo ? deduplicationId(parts, utf8) : "";
     content
         .setIdHigh(id.getMostSignificantBits())
         .setIdLow(id.getLeastSignificantBits())
-        .setBodyBytes(UnsafeByteOperations.unsafeWrap(utf8))
+        .setBodyUtf8(UnsafeByteOperations.unsafeWrap(utf8))
         .setBodyMd5(md5)
         .setDeduplicationId(deduplicationId);
     if (!parts.attributes().isEmpty()) {
@@ -198,8 +205,7 @@ public final class NewMessages {
         md5,
         digests.ofAttributes(parts.attributes()),
         digests.ofAttributes(parts.systemAttributes()),
-        utf8.length
-            + (parts.attributes().isEmpty() ? 0 : MessageChecks.sizeBytes("", parts.attributes())),
+        parts.sizeBytes(utf8),
         new Command.SendMessage(
             fifo ? queue.partOfGroup(parts.group()).queue() : turn.queue(),
             delayMillis(fifo, parts.delaySeconds()),

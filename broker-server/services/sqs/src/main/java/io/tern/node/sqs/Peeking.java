@@ -12,16 +12,25 @@ import io.tern.proto.messaging.PeekedMessage;
 import io.tern.proto.sqs.Message;
 import io.tern.protocols.TernException;
 import io.tern.state.QueueName;
+import io.tern.state.catalogue.PartState;
 import io.tern.state.catalogue.QueueDefinition;
+import io.tern.state.catalogue.QueuePart;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.GrpcLimits;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Shows the messages of a queue to people who look for what is wrong; takes none of them. */
 public final class Peeking {
   private static final int DEFAULT_MESSAGES = 10;
+
+  /** The upper bits of a message's number name its part, so that the next page begins there. */
+  private static final int PART_SHIFT = 56;
+
+  private static final long NUMBER_MASK = (1L << PART_SHIFT) - 1;
 
   private final QueueRouter queues;
   private final QueueDirectory directory;
@@ -43,7 +52,7 @@ public final class Peeking {
     return directory
         .find(caller, name)
         .thenCompose(queue -> {
-          if (queue.parts() > 1 && request.getBeyond() > 0) {
+          if (queue.declaredParts() > 1 && request.getBeyond() > 0) {
             throw new TernException(
                 ErrorCode.INVALID_PARAMETER_VALUE,
                 "Paging with Beyond is not supported for a queue that is spread over several"
@@ -53,20 +62,60 @@ public final class Peeking {
               new PeekedRows.Look(
                   queue.queue(),
                   request.getNewestFirst(),
-                  request.getBeyond(),
+                  request.getBeyond() & NUMBER_MASK,
                   most,
                   GrpcLimits.PEEK_BYTES);
-          return queues.peek(queue, look).thenApply(peeked -> result(queue, peeked));
+          return queue.declaredParts() > 1
+              ? queues
+                  .peek(queue.activeParts(), look)
+                  .thenApply(peeked -> result(queue, peeked, 0).setLastPage(true).build())
+              : page(queue, remainingParts(queue, request), look);
         });
   }
 
-  private PeekResult result(QueueDefinition queue, PeekedMessages peeked) {
-    PeekResult.Builder result =
-        PeekResult.newBuilder().setIncomplete(!peeked.complete()).setLastPage(queue.parts() > 1);
-    for (PeekedMessages.Message message : peeked.messages()) {
-      result.addMessages(shown(queue, message));
+  /** The parts of a queue that has moved follow each other, from the closed to the open ones. */
+  private static List<QueuePart> remainingParts(QueueDefinition queue, PeekRequest request) {
+    List<QueuePart> parts =
+        queue.allParts().stream()
+            .sorted(Comparator.comparing(part -> queue.state(part) == PartState.OPEN))
+            .toList();
+    long begun = request.getBeyond() >>> PART_SHIFT;
+    return (request.getNewestFirst() ? parts.reversed() : parts)
+        .stream()
+            .dropWhile(part -> request.getBeyond() != 0 && part.queue().partIndex() != begun)
+            .toList();
+  }
+
+  /** The next messages of the first of these parts that has any. */
+  private CompletableFuture<PeekResult> page(
+      QueueDefinition queue, List<QueuePart> parts, PeekedRows.Look look) {
+    if (parts.isEmpty()) {
+      return CompletableFuture.completedFuture(PeekResult.getDefaultInstance());
     }
-    return result.build();
+    QueuePart part = parts.getFirst();
+    PeekedRows.Look fromStart =
+        new PeekedRows.Look(look.queue(), look.newestFirst(), 0, look.messages(), look.bytes());
+    Supplier<CompletableFuture<PeekResult>> rest =
+        () -> page(queue, parts.subList(1, parts.size()), fromStart);
+    if (queue.state(part) == PartState.IDLE) {
+      return rest.get();
+    }
+    return queues
+        .peek(List.of(part), look)
+        .thenCompose(peeked ->
+            peeked.messages().isEmpty() && peeked.complete()
+                ? rest.get()
+                : CompletableFuture.completedFuture(
+                    result(queue, peeked, part.queue().partIndex()).build()));
+  }
+
+  private PeekResult.Builder result(QueueDefinition queue, PeekedMessages peeked, long part) {
+    PeekResult.Builder result = PeekResult.newBuilder().setIncomplete(!peeked.complete());
+    for (PeekedMessages.Message message : peeked.messages()) {
+      PeekedMessage shown = shown(queue, message);
+      result.addMessages(shown.toBuilder().setNumber(part << PART_SHIFT | shown.getNumber()));
+    }
+    return result;
   }
 
   PeekedMessage shown(QueueDefinition queue, PeekedMessages.Message message) {

@@ -37,13 +37,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** The operations on queues themselves: create, find, describe, change, purge, delete. */
 final class QueueApi {
-  /** How long GetQueueUrl waits for the catalogue before it trusts this node's copy. */
-  private static final long LOOKUP_MILLIS = 2_000;
-
   /** Two are enough unless the queue's attributes change at the same time. */
   private static final int SPREAD_TRIES = 5;
 
@@ -131,15 +127,9 @@ final class QueueApi {
         request.getQueueOwnerAwsAccountId().isEmpty()
             ? caller.account()
             : request.getQueueOwnerAwsAccountId();
-    // Another node may just have deleted the queue. Without a leader, the mirror has to do.
-    CompletableFuture<Boolean> caughtUp =
-        directory
-            .upToDate(caller)
-            .handle((_, failure) -> failure == null)
-            .completeOnTimeout(false, LOOKUP_MILLIS, TimeUnit.MILLISECONDS);
-    return caller
-        .bringHome(caughtUp)
-        .thenCompose(_ -> directory.find(caller, new QueueName(owner, request.getQueueName())))
+    // Another node may just have deleted the queue.
+    return directory
+        .recent(caller, new QueueName(owner, request.getQueueName()))
         .thenApply(queue ->
             GetQueueUrlResult.newBuilder()
                 .setQueueUrl(directory.url(caller, queue.name()))
@@ -224,7 +214,7 @@ final class QueueApi {
     }
     return done.thenCompose(_ -> directory.fresh(caller, queue.name()))
         .thenCompose(now -> {
-          if (partitions.equals(Integer.toString(now.parts()))) {
+          if (partitions.equals(Integer.toString(now.declaredParts()))) {
             return CompletableFuture.completedFuture(null);
           }
           return tries > 1
@@ -236,7 +226,7 @@ final class QueueApi {
   CompletableFuture<PurgeQueueResult> purgeQueue(Caller caller, PurgeQueueRequest request) {
     QueueName name = directory.named(caller, request.getQueueUrl());
     return directory
-        .find(caller, name)
+        .recent(caller, name)
         .thenApply(queue -> regions.requireAtHome(caller, queue))
         .thenCompose(queue -> caller.bringHome(queues.purge(queue, ruleMillis)))
         .thenApply(reply ->

@@ -7,6 +7,7 @@ import io.tern.node.api.Replies;
 import io.tern.protocols.TernException;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.Limits;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** What a message must be for the queue it is sent to, in the order in which AWS finds fault. */
@@ -35,22 +36,24 @@ final class SendChecks {
   private SendChecks() {}
 
   /**
-   * Checks one message.
+   * Checks one message, and returns its body in UTF-8.
    *
    * @throws TernException the first fault
    */
-  static void check(QueueDefinition queue, NewMessages.Parts parts, Way way) {
+  static byte[] check(QueueDefinition queue, NewMessages.Parts parts, Way way) {
     if (parts.body().isEmpty()) {
       throw Replies.missing("MessageBody");
     }
-    checkSize(parts, QueueAttributeViews.maximumMessageBytes(queue), way);
-    var _ = MessageChecks.bodyBytes(parts.body());
+    byte[] utf8 = parts.body().getBytes(StandardCharsets.UTF_8);
+    checkSize(parts.sizeBytes(utf8), QueueAttributeViews.maximumMessageBytes(queue), way);
+    MessageChecks.checkBody(parts.body(), utf8);
     var _ = MessageChecks.attributeBytes(parts.attributes());
     if (QueueAttributeViews.isFifo(queue)) {
       checkFifo(queue, parts);
     } else {
       checkStandard(parts);
     }
+    return utf8;
   }
 
   /**
@@ -72,9 +75,8 @@ final class SendChecks {
     }
   }
 
-  private static void checkSize(NewMessages.Parts parts, int mostBytes, Way way) {
-    boolean small = MessageChecks.mostBytes(parts.body(), parts.attributes()) <= mostBytes;
-    if (!small && MessageChecks.sizeBytes(parts.body(), parts.attributes()) > mostBytes) {
+  private static void checkSize(long bytes, int mostBytes, Way way) {
+    if (bytes > mostBytes) {
       throw invalid(way.tooLong + " Reason: Message must be shorter than " + mostBytes + " bytes.");
     }
   }

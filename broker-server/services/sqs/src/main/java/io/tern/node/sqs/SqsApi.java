@@ -4,6 +4,7 @@ import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.queues.QueueRouter;
@@ -35,6 +36,7 @@ public record SqsApi(
       QueueDirectory directory,
       RequestAuthorizer authorizer,
       ResourceSamples samples,
+      MemoryShare memory,
       Bytes sealingKey,
       boolean relaxed) {
     MessageDigests digests = new MessageDigests();
@@ -51,7 +53,15 @@ public record SqsApi(
     new PermissionApi(directory, catalogue, authorizer.policyChecks()).addTo(table);
     new MoveTaskApi(queues, directory).addTo(table);
     GuardedPolls polls = new GuardedPolls(queues, directory, authorizer);
-    new MessageApi(queues, polls, directory, contents, outgoing, settling).addTo(table);
+    new MessageApi(
+            queues,
+            polls,
+            new LargeReceives(queues, memory),
+            directory,
+            contents,
+            outgoing,
+            settling)
+        .addTo(table);
     new BatchApi(queues, directory, outgoing, settling).addTo(table);
     return new SqsApi(
         table,

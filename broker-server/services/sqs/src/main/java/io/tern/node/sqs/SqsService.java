@@ -1,5 +1,6 @@
 package io.tern.node.sqs;
 
+import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
@@ -8,6 +9,7 @@ import io.tern.node.partition.LeaderComponent;
 import io.tern.node.queues.BacklogMonitor;
 import io.tern.node.queues.NotificationRendering;
 import io.tern.node.queues.OldestMessages;
+import io.tern.node.queues.PartUpkeep;
 import io.tern.node.queues.QueueComponent;
 import io.tern.node.queues.QueueObserver;
 import io.tern.node.queues.QueueRouter;
@@ -22,6 +24,7 @@ import io.tern.node.service.Service;
 import io.tern.protocols.ServiceWire;
 import io.tern.state.Bytes;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +56,8 @@ public final class SqsService implements Service {
       QueueObserver observer,
       Recorder recorder) {
     this.node = node;
-    this.queues = new QueueRouter(node.router(), node.timer(), recorder);
+    this.queues =
+        new QueueRouter(node.router(), node.mirror(), node::upToDate, node.timer(), recorder);
     this.backlogs = new BacklogMonitor(node);
     this.component =
         new QueueComponent(
@@ -82,6 +86,11 @@ public final class SqsService implements Service {
   }
 
   @Override
+  public Map<String, String> auditFields(Message request) {
+    return PlacementApi.auditFields(request);
+  }
+
+  @Override
   public List<LeaderComponent> components() {
     return List.of(component, backlogs);
   }
@@ -100,6 +109,7 @@ public final class SqsService implements Service {
             node.directory(),
             authorizer,
             node.metrics().resourceSamples(),
+            node.memory().connectors(),
             clusterKey,
             node.config().relaxed());
     api = made;
@@ -109,6 +119,7 @@ public final class SqsService implements Service {
   @Override
   public void started() {
     backlogs.start();
+    new PartUpkeep(node).start();
   }
 
   @Override
@@ -119,6 +130,11 @@ public final class SqsService implements Service {
   @Override
   public void stopping() {
     queues.answerPolls();
+  }
+
+  /** Adds the console's operations on the partitions of a queue to its table. */
+  public void addPlacementTo(OperationHandlers console) {
+    new PlacementApi(node.router(), queues, node.directory()).addTo(console);
   }
 
   public QueueRouter queues() {

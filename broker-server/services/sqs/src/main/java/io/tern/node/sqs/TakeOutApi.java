@@ -27,7 +27,6 @@ import io.tern.state.ChosenMessage.Fate;
 import io.tern.state.Command;
 import io.tern.state.FeatureLevel;
 import io.tern.state.MoveTarget;
-import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.Reply;
 import io.tern.state.SubscriptionId;
@@ -362,9 +361,7 @@ final class TakeOutApi {
 
     private MoveTarget target(QueueDefinition to, String group) {
       QueuePart part =
-          QueueAttributeViews.isFifo(to)
-              ? to.part(QueueId.partOfGroup(group, to.parts()))
-              : queues.partInTurn(to);
+          QueueAttributeViews.isFifo(to) ? to.partOfGroup(group) : queues.partInTurn(to);
       return part.target(to.name());
     }
 

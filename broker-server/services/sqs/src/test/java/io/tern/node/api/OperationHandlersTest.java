@@ -7,11 +7,13 @@ import io.tern.node.access.TestAccess;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.TernConfig;
 import io.tern.node.config.WallClock;
+import io.tern.node.memory.MemoryShare;
 import io.tern.node.metrics.ResourceSamples;
 import io.tern.node.partition.LeaderCache;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.node.peers.PeerClient;
 import io.tern.node.queues.QueueRouter;
+import io.tern.node.queues.Recorder;
 import io.tern.node.sqs.SqsApi;
 import io.tern.proto.sns.CreateTopicRequest;
 import io.tern.proto.sns.CreateTopicResult;
@@ -45,7 +47,9 @@ class OperationHandlersTest {
               () -> CompletableFuture.completedFuture(null),
               new TernConfig.Identity("000000000000", "us-east-1", "", false));
 
-      QueueRouter queues = new QueueRouter(router, timer);
+      QueueRouter queues =
+          new QueueRouter(
+              router, mirror, () -> CompletableFuture.completedFuture(null), timer, Recorder.OFF);
       RequestAuthorizer authorizer =
           TestAccess.open(new TernConfig.Identity("000000000000", "us-east-1", "", false))
               .authorizer(directory);
@@ -56,6 +60,7 @@ class OperationHandlersTest {
                   directory,
                   authorizer,
                   new ResourceSamples(),
+                  new MemoryShare(1 << 20),
                   Bytes.of(new byte[32]),
                   false)
               .table();

@@ -45,7 +45,7 @@ class GoldenSealedTest {
   void messages() {
     Bytes sent = bytes("igErAQAAAAEAB58gqA8QdMzNOytQo1WANXuVl3WQPFp1S89zSKgunM4WaADEpQ==");
     Bytes published = bytes("igEwAQAAAAEAB58giCQdbjdM+AoBuVJF84khCT0jkjwv6e8hIuFqUAfSf98eYjgGaMWi");
-    assertThat(keyring.messages().ofQueue(sent).getBody()).isEqualTo("sent");
+    assertThat(keyring.messages().ofQueue(sent).getBodyUtf8().toStringUtf8()).isEqualTo("sent");
     assertThat(keyring.messages().ofTopic(published).getMessage()).isEqualTo("published");
     assertThat(new Deduplications(keyring).of(false, "", "id", new MessageId(1, 2)).keyHigh())
         .isEqualTo(0x4222bd89a5e0a01dL);

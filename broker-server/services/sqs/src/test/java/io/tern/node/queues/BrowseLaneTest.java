@@ -3,6 +3,7 @@ package io.tern.node.queues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import io.tern.node.partition.OtherNode;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.peer.BrowseAnswer;
@@ -104,7 +105,12 @@ class BrowseLaneTest {
   }
 
   private void send(int count, String body) {
-    Bytes content = Bytes.of(MessageContent.newBuilder().setBody(body).build().toByteArray());
+    Bytes content =
+        Bytes.of(
+            MessageContent.newBuilder()
+                .setBodyUtf8(ByteString.copyFromUtf8(body))
+                .build()
+                .toByteArray());
     Command send = new Command.SendMessage(orders, 0, "", null, content);
     assertThat(partition.term().execute(Collections.nCopies(count, send)).join())
         .hasOnlyElementsOfType(Reply.MessageAccepted.class);

@@ -1,5 +1,6 @@
 package io.tern.node.queues;
 
+import com.google.protobuf.ByteString;
 import io.tern.disk.AppliedIndex;
 import io.tern.disk.PartitionStore;
 import io.tern.disk.RocksBudget;
@@ -209,7 +210,9 @@ public final class LedPartition implements AutoCloseable {
         MessageContent.newBuilder()
             .setIdHigh(message.getIdHigh())
             .setIdLow(message.getIdLow())
-            .setBody(message.getMessage() + (notification.getReplayed() ? " again" : ""))
+            .setBodyUtf8(
+                ByteString.copyFromUtf8(
+                    message.getMessage() + (notification.getReplayed() ? " again" : "")))
             .build()
             .toByteArray());
   }

@@ -3,6 +3,7 @@ package io.tern.node.queues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tern.disk.CommandCodec;
 import io.tern.disk.StoredMessage;
@@ -129,7 +130,8 @@ class OutboxCourierTest {
       if (entry.crossing() instanceof Crossing.MovedMessage moved) {
         assertThat(moved.parked()).isEqualTo(parked(MoveReason.DEAD_LETTER));
         assertThat(moved.sentMillis()).isEqualTo(entry.number());
-        assertThat(parse(moved.content()).getBody()).isEqualTo("m" + entry.number());
+        assertThat(parse(moved.content()).getBodyUtf8().toStringUtf8())
+            .isEqualTo("m" + entry.number());
       } else {
         assertThat(entry.crossing())
             .isEqualTo(new Crossing.RemoveQueue(new QueueId(entry.number())));
@@ -152,7 +154,11 @@ class OutboxCourierTest {
   @Test
   void aRedrivenMessageIsANewOne() {
     MessageContent before =
-        MessageContent.newBuilder().setIdHigh(1).setIdLow(2).setBody("again").build();
+        MessageContent.newBuilder()
+            .setIdHigh(1)
+            .setIdLow(2)
+            .setBodyUtf8(ByteString.copyFromUtf8("again"))
+            .build();
     park(1, MoveReason.REDRIVE, before);
     park(2, MoveReason.DEAD_LETTER, before);
     awaitTaken(2);
@@ -172,7 +178,7 @@ class OutboxCourierTest {
         MessageContent.newBuilder()
             .setIdHigh(1)
             .setIdLow(2)
-            .setBody("again")
+            .setBodyUtf8(ByteString.copyFromUtf8("again"))
             .setDeduplicationId("order-17")
             .build();
     rows.put(1L, new StoredMessage(1, 5, "group", null, Bytes.of(before.toByteArray())));
@@ -203,7 +209,7 @@ class OutboxCourierTest {
 
     rows.put(2L, row(2, content("second")));
     awaitTaken(3);
-    assertThat(parse(moved(1).content()).getBody()).isEqualTo("second");
+    assertThat(parse(moved(1).content()).getBodyUtf8().toStringUtf8()).isEqualTo("second");
   }
 
   @Test
@@ -229,7 +235,7 @@ class OutboxCourierTest {
                 parked(MoveReason.RETURN), 5, "", Bytes.of(new byte[] {1, 2}))));
     awaitTaken(1);
 
-    assertThat(parse(moved(0).content()).getBody()).isEqualTo("returned");
+    assertThat(parse(moved(0).content()).getBodyUtf8().toStringUtf8()).isEqualTo("returned");
   }
 
   @Test
@@ -274,7 +280,11 @@ class OutboxCourierTest {
   }
 
   private static MessageContent content(String body) {
-    return MessageContent.newBuilder().setIdHigh(9).setIdLow(9).setBody(body).build();
+    return MessageContent.newBuilder()
+        .setIdHigh(9)
+        .setIdLow(9)
+        .setBodyUtf8(ByteString.copyFromUtf8(body))
+        .build();
   }
 
   private static MessageContent parse(Bytes content) {

@@ -2,8 +2,11 @@ package io.tern.node.queues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.state.catalogue.PartState;
 import io.tern.state.limits.PollLimits;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +19,8 @@ class PartChoiceTest {
   private static final int RECEIVES = PROBES_OF_A_PART * PARTS * PollLimits.RECEIVES_PER_PROBE;
   private static final int ALL_BUT_PROBES = RECEIVES - PROBES_OF_A_PART * PARTS;
 
-  private final PartChoice choice = new PartChoice(PARTS, new PartRotation());
+  private final PartChoice choice =
+      new PartChoice(Collections.nCopies(PARTS, PartState.OPEN), new PartRotation());
 
   @Test
   void everyPartIsAskedOnceBeforeAnyAnswerIsKnown() {
@@ -84,6 +88,35 @@ class PartChoiceTest {
   void aLeaderWhoseClockIsAheadIsNotAvoided() {
     answer(Map.of(1, NOW + 60_000));
     assertEven(counts(NOW));
+  }
+
+  @Test
+  void aClosedPartComesFirstUntilOnlyNoisyGroupsOrNothingWaitThere() {
+    PartChoice moving =
+        new PartChoice(List.of(PartState.CLOSED, PartState.OPEN), new PartRotation());
+    for (int i = 0; i < RECEIVES; i++) {
+      assertThat(moving.next(NOW)).isZero();
+    }
+
+    moving.foundBacklog(1, OLD);
+    moving.foundNoisyBacklog(0, OLD - 1, NOW);
+    assertThat(moving.next(NOW)).isOne();
+    moving.foundNoBacklog(0, NOW);
+    assertThat(moving.next(NOW)).isOne();
+  }
+
+  @Test
+  void aQueueThatReturnsToItsOldestMessagesFindsThemWithinARoundOfProbes() {
+    PartChoice back = new PartChoice(List.of(PartState.OPEN, PartState.CLOSED), new PartRotation());
+    long[] sentMillis = {OLD, OLD + 1};
+    int[] counts = new int[2];
+    for (int i = 0; i < RECEIVES; i++) {
+      int part = back.next(NOW);
+      back.foundBacklog(part, sentMillis[part]);
+      counts[part]++;
+    }
+
+    assertThat(counts[1]).isLessThan(2 * PollLimits.RECEIVES_PER_PROBE);
   }
 
   /** Every part answers: those in the map with a backlog that was sent at the given time. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.partition.CallForm;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
@@ -140,6 +142,21 @@ class QueueCallsTest {
   }
 
   @Test
+  void aWaitThatIsEndedGetsAnAnswerAndTheOthersGoOn() {
+    QueueRouter queues = queues(router);
+    ReceiveRequest request = new ReceiveRequest(orders, 1, 600_000, 600_000, "");
+    CompletableFuture<ReceivedMessages> ended = queues.receive(queue, request);
+    CompletableFuture<ReceivedMessages> staying = queues.receive(queue, request);
+    await().until(() -> partition.queues().parkedPolls() == 2);
+
+    queues.endWait(queue, ended);
+
+    assertThat(ended.join()).isEqualTo(ReceivedMessages.Messages.none(orders));
+    send();
+    assertThat(((ReceivedMessages.Messages) staying.join()).messages()).hasSize(1);
+  }
+
+  @Test
   void aMessageGoesBackIfItsReceiverLeavesWhileTheAnswerTravels() throws IOException {
     CompletableFuture<Void> answered = new CompletableFuture<>();
     CallForm<ReceiveRequest, ReceivedMessages> form = QueueCalls.RECEIVE.form();
@@ -165,10 +182,18 @@ class QueueCallsTest {
     }
   }
 
+  private static QueueRouter queues(PartitionRouter from) {
+    return new QueueRouter(
+        from,
+        new CatalogueMirror(_ -> number -> new UUID(0, number)),
+        () -> CompletableFuture.completedFuture(null),
+        ForkJoinPool.commonPool(),
+        Recorder.OFF);
+  }
+
   private CompletableFuture<ReceivedMessages> parked(PartitionRouter from) {
     CompletableFuture<ReceivedMessages> poll =
-        new QueueRouter(from, ForkJoinPool.commonPool())
-            .receive(queue, new ReceiveRequest(orders, 1, 600_000, 600_000, ""));
+        queues(from).receive(queue, new ReceiveRequest(orders, 1, 600_000, 600_000, ""));
     await().until(() -> partition.queues().parkedPolls() == 1);
     return poll;
   }

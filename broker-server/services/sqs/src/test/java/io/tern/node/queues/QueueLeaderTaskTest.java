@@ -3,6 +3,7 @@ package io.tern.node.queues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.tern.proto.content.MessageContent;
 import io.tern.state.Bytes;
@@ -56,7 +57,7 @@ class QueueLeaderTaskTest {
     List<ReceivedMessages.Message> received = receiveAll(dead, count);
     for (int i = 0; i < count; i++) {
       ReceivedMessages.Message message = received.get(i);
-      assertThat(content(message).getBody()).isEqualTo("order " + i);
+      assertThat(content(message).getBodyUtf8().toStringUtf8()).isEqualTo("order " + i);
       assertThat(content(message).getIdLow()).isEqualTo(i);
       assertThat(message.stored().deadLetterSource()).isEqualTo(orders.name());
       assertThat(message.delivery().receiveCount()).isEqualTo(2);
@@ -83,7 +84,7 @@ class QueueLeaderTaskTest {
     List<ReceivedMessages.Message> received = receiveAll(orders, count);
     for (int i = 0; i < count; i++) {
       ReceivedMessages.Message message = received.get(i);
-      assertThat(content(message).getBody()).isEqualTo("order " + i);
+      assertThat(content(message).getBodyUtf8().toStringUtf8()).isEqualTo("order " + i);
       assertThat(content(message).getIdHigh()).isNotEqualTo(7);
       assertThat(message.stored().deadLetterSource()).isNull();
       assertThat(message.delivery().receiveCount()).isEqualTo(1);
@@ -106,7 +107,9 @@ class QueueLeaderTaskTest {
     assertThat(bodies(receive(orders, 0, ""))).isEmpty();
     await().until(() -> gauge(dead).visible() == 5);
 
-    assertThat(receiveAll(dead, 5).stream().map(message -> content(message).getBody()))
+    assertThat(
+            receiveAll(dead, 5).stream()
+                .map(message -> content(message).getBodyUtf8().toStringUtf8()))
         .containsExactlyElementsOf(
             IntStream.range(0, 5).mapToObj(number -> LARGE + number).toList());
   }
@@ -127,7 +130,9 @@ class QueueLeaderTaskTest {
     partition.lead();
     await().until(() -> gauge(orders).visible() == count);
 
-    assertThat(receiveAll(orders, count).stream().map(message -> content(message).getBody()))
+    assertThat(
+            receiveAll(orders, count).stream()
+                .map(message -> content(message).getBodyUtf8().toStringUtf8()))
         .containsExactlyElementsOf(
             IntStream.range(0, count).mapToObj(number -> "order " + number).toList());
   }
@@ -180,7 +185,11 @@ class QueueLeaderTaskTest {
   private void sendTo(
       MoveTarget queue, String body, int id, String group, @Nullable Deduplication deduplication) {
     MessageContent content =
-        MessageContent.newBuilder().setIdHigh(7).setIdLow(id).setBody(body).build();
+        MessageContent.newBuilder()
+            .setIdHigh(7)
+            .setIdLow(id)
+            .setBodyUtf8(ByteString.copyFromUtf8(body))
+            .build();
     assertThat(
             partition.execute(
                 new Command.SendMessage(
@@ -220,7 +229,7 @@ class QueueLeaderTaskTest {
   }
 
   private static List<String> bodies(List<ReceivedMessages.Message> messages) {
-    return messages.stream().map(message -> content(message).getBody()).toList();
+    return messages.stream().map(message -> content(message).getBodyUtf8().toStringUtf8()).toList();
   }
 
   private static MessageContent content(ReceivedMessages.Message message) {

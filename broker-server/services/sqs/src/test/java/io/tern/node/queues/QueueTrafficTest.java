@@ -3,6 +3,7 @@ package io.tern.node.queues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import io.tern.node.metrics.QueueFlow;
 import io.tern.proto.content.MessageContent;
 import io.tern.state.Bytes;
@@ -33,7 +34,7 @@ class QueueTrafficTest {
           MessageContent.newBuilder()
               .setIdHigh(1)
               .setIdLow(2)
-              .setBody("tea")
+              .setBodyUtf8(ByteString.copyFromUtf8("tea"))
               .build()
               .toByteArray());
 

@@ -192,6 +192,11 @@ class SpreadFairnessTest {
     }
 
     @Override
+    public boolean isOutdated(QueueDefinition queue) {
+      return false;
+    }
+
+    @Override
     public void giveBack(PartitionId partition, ReceivedMessages.Messages messages) {
       throw new AssertionError("No consumer leaves.");
     }

@@ -263,6 +263,11 @@ class SpreadPollsTest {
     }
 
     @Override
+    public boolean isOutdated(QueueDefinition queue) {
+      return false;
+    }
+
+    @Override
     public void giveBack(PartitionId partition, ReceivedMessages.Messages messages) {
       messages.messages().forEach(_ -> shown(partition.number() - 1));
     }

@@ -2,6 +2,7 @@ package io.tern.node.sqs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.tern.disk.StoredMessage;
 import io.tern.node.queues.ReceivedMessages;
 import io.tern.node.secrets.Keyring;
@@ -25,7 +26,7 @@ class MessageContentsTest {
       MessageContent.newBuilder()
           .setIdHigh(1)
           .setIdLow(2)
-          .setBody("b")
+          .setBodyUtf8(ByteString.copyFromUtf8("b"))
           .setSenderId("AKID")
           .setDeduplicationId("d")
           .build();

@@ -73,19 +73,19 @@ public final class RawJson {
   }
 
   private static String filtered(String json, boolean keepsQuotes) {
-    StringBuilder out = new StringBuilder(json.length());
+    char[] chars = json.toCharArray();
+    int kept = 0;
     boolean isInString = false;
     boolean isEscaped = false;
-    for (int i = 0; i < json.length(); i++) {
-      char next = json.charAt(i);
+    for (char next : chars) {
       boolean isQuote = next == '"' && !isEscaped;
       isInString ^= isQuote;
       isEscaped = next == '\\' && !isEscaped;
       if (isQuote ? keepsQuotes : (isInString || next > ' ')) {
-        out.append(next);
+        chars[kept++] = next;
       }
     }
-    return out.toString();
+    return kept == chars.length ? json : new String(chars, 0, kept);
   }
 
   public static String quoted(String text) {

@@ -44,7 +44,8 @@ public record RowCipher(Keyring keyring) {
     return delivery.hasBody()
         ? delivery
         : delivery.toBuilder()
-            .setBody(keyring.messages().ofQueue(Bytes.of(row.getContent().toByteArray())).getBody())
+            .setBodyBytes(
+                keyring.messages().ofQueue(Bytes.of(row.getContent().toByteArray())).getBodyUtf8())
             .build();
   }
 
