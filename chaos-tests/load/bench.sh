@@ -33,7 +33,7 @@ compile sqsload -lssl -lcrypto -lm || fail "the load generator cannot be built; 
 compile relay -pthread || fail "the relay cannot be built"
 compile synccount -shared -fPIC -ldl || fail "the counter of fsyncs cannot be built"
 
-case ${1:-} in full_index | scaling | small)
+case ${1:-} in full_index | neighbours | scaling | small)
   program=$1
   shift
   PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/$program.py" "$@"
@@ -50,8 +50,9 @@ printf '%s\n' --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access
   -cp "\"$class_path\"" >"$target/clientload.args"
 
 program=bench
-if [ "${1:-}" = sizes ]; then
+case ${1:-} in sizes | sweep)
   program=$1
   shift
-fi
+  ;;
+esac
 PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/$program.py" "$@"

@@ -18,6 +18,7 @@ access:
         - {Effect: Allow, Action: "sqs:*", Resource: "arn:aws:sqs:*:*:bench-*"}
         - {Effect: Allow, Action: "sns:*", Resource: "arn:aws:sns:*:*:bench-*"}
         - {Effect: Allow, Action: "kinesis:*", Resource: "arn:aws:kinesis:*:*:stream/bench-*"}
+        - {Effect: Allow, Action: ["events:*", "scheduler:*", "cloudwatch:*", "dynamodb:*", "firehose:*", "lambda:*", "iam:PassRole"], Resource: "*"}
   users:
     bench: {policies: [TernReadOnly, bench], keys: [{id: test, secretEnvironment: BENCH_SECRET}]}
 """

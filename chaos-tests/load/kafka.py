@@ -1,4 +1,4 @@
-"""The peer for streams: Kafka in KRaft mode on loopback, and its load generator. Used by streams.py."""
+"""The peer for streams and, with share groups, for queues: Kafka in KRaft mode on loopback. Used by servers.py and streams.py."""
 
 import base64
 import subprocess
@@ -32,6 +32,9 @@ class Kafka(Server):
                 "listeners": f"PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{port + 1}",
                 "log.dirs": data / f"n{number}",
                 "min.insync.replicas": node_count // 2 + 1,
+                "offsets.topic.replication.factor": node_count,
+                "share.coordinator.state.topic.replication.factor": node_count,
+                "share.coordinator.state.topic.min.isr": node_count // 2 + 1,
                 "log.segment.delete.delay.ms": 0,
             } | ({"log.flush.interval.messages": 1} if flush else {})
             file = data / f"n{number}.properties"
@@ -43,11 +46,10 @@ class Kafka(Server):
         durability = f"acks=all, {'fsync' if flush else 'page cache, no fsync'} before the acknowledgement"
         super().__init__(name, "kafka", durability, nodes, [f"127.0.0.1:{port}" for port in ports])
 
-    def start(self) -> None:
-        super().start()
+    def start_stream_load(self) -> None:
         with (LOGS / f"{self.name}-load.log").open("wb") as log:
             self.load = subprocess.Popen(
-                [java(), "-Xmx2g", "-XX:+UseParallelGC", "-cp", self.class_path, str(HERE / "kafkaload/KafkaLoad.java"), ",".join(self.urls)],
+                [java(), "-Xmx2g", "-XX:+UseParallelGC", "-cp", self.class_path, str(HERE / "peerload/KafkaLoad.java"), ",".join(self.urls)],
                 stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True, preexec_fn=end_with_parent,
             )  # fmt: skip
 
@@ -58,6 +60,8 @@ class Kafka(Server):
         super().kill()
 
     def tell(self, *words: object) -> None:
+        if not self.load:
+            self.start_stream_load()
         assert self.load and self.load.stdin and self.load.stdout
         print(*words, file=self.load.stdin, flush=True)
         if self.load.stdout.readline().strip() != "done":

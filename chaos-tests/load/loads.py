@@ -7,8 +7,12 @@ import re
 import subprocess
 import time
 from statistics import mean, median
+from typing import Any
 
-from processes import TARGET, cpu_seconds, end_with_parent, host_seconds, java, say
+from jetstream import Nats
+from kafka import Kafka
+from processes import HERE, TARGET, Server, cpu_seconds, end_with_parent, host_seconds, java, say
+from rows import Row
 from steady_stream import steady_stream
 
 # With its second compiler a generator's JVM would take a core from the server for longer than a run lasts.
@@ -30,7 +34,7 @@ class LoadFailed(Exception):
 def lead_in_seconds(row, server):
     if row.keeps_queues():
         return MANY_QUEUES_LEAD_IN_SECONDS
-    return JVM_LEAD_IN_SECONDS if row.by_client or server.kind == "rabbitmq" else LEAD_IN_SECONDS
+    return JVM_LEAD_IN_SECONDS if row.by_client or server.kind in ("rabbitmq", "nats", "kafka") else LEAD_IN_SECONDS
 
 
 def run(row, server, queue, duration, lead_in):
@@ -41,6 +45,8 @@ def run(row, server, queue, duration, lead_in):
     before = server.counters()
     if server.kind == "rabbitmq":
         line = perf_test(row, server, queue, duration, lead_in)
+    elif server.kind in ("nats", "kafka"):
+        line = peer_load(row, server, queue, duration, lead_in)
     elif row.at and len(server.nodes) > 1:
         line = at_one_node(row, server, queue, duration, lead_in)
     else:
@@ -119,6 +125,53 @@ def idle(server, duration):
     return NO_FAILURES | {"seconds": seconds, "node_cores": cores}
 
 
+def read_clocks(server: Server, process: subprocess.Popen[str]) -> tuple[float, ...]:
+    """For a generator that does not read them itself."""
+    return time.monotonic(), server.cpu_seconds(), cpu_seconds(process.pid), host_seconds()
+
+
+def costs(rate: float, first: tuple[float, ...], last: tuple[float, ...]) -> dict[str, float]:
+    """What a line says about the time between two readings of the clocks."""
+    seconds, server_seconds, client_seconds, busy_seconds = (b - a for a, b in zip(first, last, strict=True))
+    return NO_FAILURES | {
+        "rate": 0,
+        "began_monotonic_s": first[0],
+        "seconds": seconds,
+        "msgs_per_s": rate,
+        "server_cpu_s_per_1k_msgs": 1000 * server_seconds / (rate * seconds),
+        "server_cores": server_seconds / seconds,
+        "client_cores": client_seconds / seconds,
+        "host_busy_cores": busy_seconds / seconds,
+    }
+
+
+def peer_load(row: Row, server: Nats | Kafka, name: str, duration: float, lead_in: float) -> dict[str, Any]:
+    """The program prints a line when its window opens, and its figures when it closes."""
+    if isinstance(server, Kafka):
+        program, shape = "ShareLoad", [10 if "batch10" in row.name else 1]
+    else:
+        program, shape = "NatsLoad", ["fan-out" if row.has_topic() else "queues", row.count("--queues")]
+    command = [
+        java(), *GENERATOR_JVM, "-cp", server.class_path, HERE / f"peerload/{program}.java", ",".join(server.urls), name,
+        *shape, row.count("--conns"), lead_in, duration,
+    ]  # fmt: skip
+    with running(list(map(str, command)), stderr=subprocess.PIPE) as process:
+        (_, first), (figures, last) = [(process.stdout.readline(), read_clocks(server, process)) for _ in range(2)]
+        complaints = process.communicate(timeout=SLOWEST_RUN_SECONDS)[1]
+    if process.returncode:
+        raise LoadFailed(f"{program} ended with status {process.returncode}: {complaints.strip()}")
+    line = json.loads(figures)
+    return costs(line["msgs_per_s"], first, last) | line
+
+
+def perf_test_queues(row: Row, name: str) -> list[str]:
+    count = row.count("--queues")
+    if count == 1:
+        return ["--queue", name]
+    exchange = ["--exchange", name, "--type", "fanout"] if row.has_topic() else []
+    return ["--queue-pattern", f"{name}-%d", "--queue-pattern-from", "1", "--queue-pattern-to", str(count), *exchange]
+
+
 def perf_test(row, server, queue, duration, lead_in):
     """PerfTest prints a line each second. The window lies between two of them, and clocks are read as they come."""
     skipped, counted = max(1, math.ceil(lead_in)), math.ceil(duration)
@@ -126,7 +179,7 @@ def perf_test(row, server, queue, duration, lead_in):
     urls = server.urls[:1] if row.at or row.by_client else server.urls
     command = [
         java(), *GENERATOR_JVM, "-Duser.language=en", "-cp", server.perf_test, "com.rabbitmq.perf.PerfTest",
-        "--uris", ",".join(urls), "--queue", queue, "--quorum-queue", "--flag", "persistent", "--size", "256",
+        "--uris", ",".join(urls), *perf_test_queues(row, queue), "--quorum-queue", "--flag", "persistent", "--size", "256",
         "--time", str(skipped + counted + 5), *row.perf_test.split(),
     ]  # fmt: skip
     seconds, clocks, text = [], [], ""
@@ -137,35 +190,36 @@ def perf_test(row, server, queue, duration, lead_in):
                 raise LoadFailed(f"PerfTest ended early: {last}")
             if "confirmed:" in text:
                 seconds.append(text)
-                clocks.append((time.monotonic(), server.cpu_seconds(), cpu_seconds(process.pid), host_seconds()))
-    server.control("delete_queue", queue)
-    used = (after - before for before, after in zip(clocks[skipped - 1], clocks[-1]))
-    return perf_test_line("".join(seconds[skipped:]), *used) | {"began_monotonic_s": clocks[skipped - 1][0]}
+                clocks.append(read_clocks(server, process))
+    server.delete_queues()
+    return perf_test_line(row, "".join(seconds[skipped:]), clocks[skipped - 1], clocks[-1])
 
 
-def perf_test_line(text, seconds, server_seconds, client_seconds, busy_seconds):
+def perf_test_latencies(text: str, kind: str) -> list[dict[str, int]]:
+    """Of each second. PerfTest prints the least, the median, and the 75th, 95th and 99th percentile."""
+    seconds = (list(map(int, each.split("/"))) for each in re.findall(rf"{kind} latency: ([\d/]+)", text))
+    return [{"p50": each[1], "p99": each[4]} for each in seconds]
+
+
+def perf_test_line(row: Row, text: str, first: tuple[float, ...], last: tuple[float, ...]) -> dict[str, Any]:
     rates = {
         name: mean(map(float, found))
         for name in ("confirmed", "received", "nacked")
         if (found := re.findall(rf"{name}: ([\d.]+) msg/s", text))
     }
+    if row.has_topic():
+        rates["received"] /= row.count("--queues")
     # Its consumers may fall behind its producers: a message that was only sent is half a cycle.
     rate = mean(rates[name] for name in ("confirmed", "received") if name in rates)
     if not rate:
         raise LoadFailed("RabbitMQ confirmed nothing")
-    # The least, the median, and the 75th, 95th and 99th percentile of each second.
-    latencies = [list(map(int, each.split("/"))) for each in re.findall(r"confirm latency: ([\d/]+)", text)]
-    return NO_FAILURES | {
+    line = costs(rate, first, last)
+    for name, kind in (("send_us", "confirm"), ("end_to_end_us", "consumer")):
+        if latencies := perf_test_latencies(text, kind):
+            line[name] = {key: median(each[key] for each in latencies) for key in ("p50", "p99")}
+    return line | {
         "mode": "perf-test",
-        "rate": 0,
-        "seconds": seconds,
-        "msgs_per_s": rate,
         "perf_test_per_s": rates,
-        "errors": math.ceil(rates["nacked"] * seconds),
-        "send_us": {"p50": median(each[1] for each in latencies), "p99": median(each[4] for each in latencies)},
-        "timeline": [{"p99": each[4]} for each in latencies],
-        "server_cpu_s_per_1k_msgs": 1000 * server_seconds / (rate * seconds),
-        "server_cores": server_seconds / seconds,
-        "client_cores": client_seconds / seconds,
-        "host_busy_cores": busy_seconds / seconds,
+        "errors": math.ceil(rates["nacked"] * line["seconds"]),
+        "timeline": perf_test_latencies(text, "confirm"),
     }

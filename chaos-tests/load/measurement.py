@@ -1,4 +1,4 @@
-"""What scaling.py, sizes.py and small.py share: their options, their results, and a window in the middle of a load."""
+"""What neighbours.py, scaling.py, sizes.py and small.py share: their options, their results, and a window in the middle of a load."""
 
 import argparse
 import contextlib

@@ -218,16 +218,18 @@ def require_free(ports):
 
 
 def fetched(name):
-    """The class path of NAME-pom.xml, in the version that the parent pom names; fetched once."""
-    properties = ElementTree.parse(ROOT / "pom.xml").find("{*}properties")
-    version, plugin = (properties.findtext(f"{{*}}{each}.version") for each in (name, "maven-dependency-plugin"))
+    """The class path of NAME-pom.xml, in the version that it or the parent pom names; fetched once."""
+    pom = HERE / f"{name}-pom.xml"
+    own, parent = ElementTree.parse(pom), ElementTree.parse(ROOT / "pom.xml")
+    paths = (f"{{*}}properties/{{*}}{each}.version" for each in (name, "maven-dependency-plugin"))
+    version, plugin = (own.findtext(path) or parent.findtext(path) for path in paths)
     folder = TARGET / name
     complete = folder / f".complete-{version}"
     if not complete.exists():
         say(f"fetching {name} {version}")
         shutil.rmtree(folder, ignore_errors=True)
         command = [
-            os.environ.get("MVN", "mvn"), "-q", "-B", "-f", str(HERE / f"{name}-pom.xml"), f"-D{name}.version={version}",
+            os.environ.get("MVN", "mvn"), "-q", "-B", "-f", str(pom), f"-D{name}.version={version}",
             f"org.apache.maven.plugins:maven-dependency-plugin:{plugin}:copy-dependencies",
             "-DincludeScope=runtime", f"-DoutputDirectory={folder}",
         ]  # fmt: skip

@@ -87,6 +87,10 @@ class RabbitMq(Server):
         if version and version[0] not in self.durability:
             self.durability += f"; {version[0]}"
 
+    def delete_queues(self) -> None:
+        """All in one call, because each call starts an Erlang VM."""
+        self.control("eval", '[{ok, _} = rabbit_amqqueue:delete(Q, false, false, <<"bench">>) || Q <- rabbit_amqqueue:list()].')
+
     def control(self, *arguments):
         subprocess.run(
             [self.scripts / "rabbitmqctl", "--node", NAMES[0], *arguments], env=os.environ | self.environment,

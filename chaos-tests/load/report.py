@@ -9,6 +9,7 @@ import sys
 from statistics import median
 
 import cost_tables
+import target_tables
 import warmup_tables
 from rows import WARM_ROW
 from starts import COLD_SECONDS
@@ -153,9 +154,9 @@ def yardsticks(server):
     if "#" in server.name:
         return [server.name.partition("#")[0]]
     if "+" in server.name:
-        return [server.name.partition("+")[0], f"rabbitmq-{size}"]
+        return [server.name.partition("+")[0], f"rabbitmq-{size}", f"nats-{size}"]
     if server.name == f"tern-{size}":
-        return [f"rabbitmq-{size}", f"first-{size}", "elasticmq", "moto"]
+        return [f"rabbitmq-{size}", f"nats-{size}", f"kafka-{size}", f"first-{size}", "elasticmq", "moto"]
     return [f"tern-{size}", server.name.replace("tern", "first")] if server.name.startswith("tern") else []
 
 
@@ -324,12 +325,14 @@ SECTIONS = [
     (
         "CPU-s/1k msgs: CPU seconds of all processes of the server for 1,000 messages. CPU spread: highest minus "
         "lowest run, over the median. compiler: its share of that CPU. p50 and p99: of the send request, "
-        "in receive-delete of the receive request. !: requests failed, so the figures of that line do not count.",
+        "in receive-delete of the receive request, and in publish-to-receive from a publish to its receive. In that row "
+        "and the fan-outs, a message is a publish. !: requests failed, so the figures of that line do not count.",
         HEADINGS, table,
     ),
     ("Ratios between neighbouring runs, and their median.", RATIO_HEADINGS, ratio_table),
+    target_tables.SECTION,
     (
-        "Topics: publish-N has N queues subscribed; a message of the tables above is a delivery, and the clock "
+        "Topics: publish-N has N queues subscribed; in the tables above its message is a delivery, and the clock "
         "runs until the last one. ElasticMQ has no topics; moto has.",
         PUBLISH_HEADINGS, publish_table,
     ),

@@ -6,6 +6,8 @@ from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
+from jetstream import Nats
+from kafka import Kafka
 from processes import HERE, LOGS, Node, Server, ServerFailed, answers, fetched, java, require_free
 from rabbitmq import RabbitMq
 from tern import tern
@@ -44,10 +46,17 @@ KINDS = {
     "elasticmq": elasticmq,
     "moto": moto,
     "rabbitmq-3": RabbitMq,
+    "nats-3": Nats,
+    **{
+        f"kafka-{count}{suffix}": partial(Kafka, node_count=count, flush=flush)
+        for count in (1, 3)
+        for suffix, flush in (("", True), ("-relaxed", False))
+    },
     "first-1": partial(tern, node_count=1, first=True),
     "first-3": partial(tern, node_count=3, first=True),
     "tern-1": partial(tern, node_count=1),
     "tern-3": partial(tern, node_count=3),
+    "tern-3-spread": partial(tern, node_count=3, partitions=6),
     "tern-1-relaxed": partial(tern, node_count=1, relaxed=True),
     "tern-3-relaxed": partial(tern, node_count=3, relaxed=True),
     "tern-1-recording": partial(tern, node_count=1, recording=True),
@@ -59,9 +68,9 @@ KINDS = {
     "tern-3-production": partial(tern, node_count=3, closed=True, tls=True, delayed=True),
     "first-3-production": partial(tern, node_count=3, closed=True, tls=True, delayed=True, first=True),
 }
-DEFAULT_SERVERS = ["tern-1", "tern-1-closed", "tern-1-tls", "tern-3", "elasticmq"] + (
-    ["rabbitmq-3"] if RabbitMq.is_available() else []
-)
+DEFAULT_SERVERS = ["tern-1", "tern-1-closed", "tern-1-tls", "tern-3", "elasticmq"] + [
+    name for name, peer in (("rabbitmq-3", RabbitMq), ("nats-3", Nats)) if peer.is_available()
+]
 
 
 def with_variants(java_options: dict[str, str], checkouts: dict[str, str]) -> dict[str, Callable[..., Server]]:

@@ -36,6 +36,8 @@ def cbor(value: Any) -> bytes:
         return b"\xbf" + b"".join(cbor(key) + cbor(each) for key, each in value.items()) + b"\xff"
     if isinstance(value, list):
         return b"\x9f" + b"".join(map(cbor, value)) + b"\xff"
+    if isinstance(value, int):
+        return struct.pack(">BI", 26, value)
     major, content = (0x40, value) if isinstance(value, bytes) else (0x60, value.encode())
     return (bytes([major + len(content)]) if len(content) < 24 else struct.pack(">BH", major + 25, len(content))) + content
 

@@ -22,11 +22,6 @@ from kafka import Kafka, KafkaClient
 from processes import TARGET, Server, ServerFailed, say
 from stream_clients import RECORD_BYTES, TernClient
 
-KINDS = servers.KINDS | {
-    f"kafka-{count}{suffix}": partial(Kafka, node_count=count, flush=flush)
-    for count in (1, 3)
-    for suffix, flush in (("", True), ("-relaxed", False))
-}
 GIGABYTE = 1e9
 Figures = dict[str, float]
 
@@ -51,7 +46,7 @@ ROWS = {
 
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="bench.sh streams", description=__doc__)
-    parser.add_argument("--servers", type=names(KINDS), default="tern-1,tern-1-closed,kafka-1,kafka-1-relaxed")
+    parser.add_argument("--servers", type=names(servers.KINDS), default="tern-1,tern-1-closed,kafka-1,kafka-1-relaxed")
     parser.add_argument("--rows", type=names(ROWS), default=",".join(ROWS), help="(%(default)s)")
     parser.add_argument("--megabytes", type=int, default=500, help="of records in one round of batch (%(default)s)")
     parser.add_argument("--warmup", type=int, default=6, help="rounds that do not count (%(default)s)")
@@ -167,7 +162,7 @@ def main() -> int:
     built: list[Server] = []
     try:
         lines = [f"The disk writes {disk_speed(data_root):.0f} MB/s sequentially.", ""]
-        built = servers.build(plan.servers, data_root, KINDS)
+        built = servers.build(plan.servers, data_root)
         for server in built:
             server.start()
             lines.insert(-1, f"- {server.name}: {server.durability}")

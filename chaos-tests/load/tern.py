@@ -48,7 +48,7 @@ class Tern(Server):
 
     def record(self, row, name):
         """Creates the row's queue or topic before the load generator does, and records it."""
-        if row.is_publish():
+        if row.has_topic():
             self.console("RecordTopic", topicArn=self.console("CreateTopic", Name=name)["TopicArn"], seconds=3600)
             return
         fifo = {"FifoQueue": "true"} if row.arguments[0].startswith("fifo") else {}
@@ -130,7 +130,7 @@ def tern_command(checkout, node, cluster, data, relaxed):
 
 def tern(
     name, first_port, data, node_count, relaxed=False, closed=False, tls=False, first=False, recording=False,
-    delayed: bool = False, checkout: Path | None = None, java_options: str = "",
+    delayed: bool = False, checkout: Path | None = None, java_options: str = "", partitions: int = 0,
 ):  # fmt: skip
     differences = "".join(f"; {each}" for each in (checkout or (first and "an earlier release"), java_options) if each)
     checkout = checkout or (first_release() if first else ROOT)
@@ -153,6 +153,7 @@ def tern(
         health = f"http://127.0.0.1:{member['admin']}/health/ready"
         known = cluster[:FOUNDERS] + ([] if member in cluster[:FOUNDERS] else [member])
         command = tern_command(checkout, member, known, data, relaxed) + closing_options
+        command += ["--partitions", str(partitions)] if partitions else []
         options = [os.environ.get("TERN_JAVA_OPTIONS", ""), java_options]
         if delayed:
             options.append(network.hosts_option(data, member["host"], hosts))
@@ -162,6 +163,7 @@ def tern(
     durability = f"{'page cache, no fsync' if relaxed else 'fsync'} before the acknowledgement, {replicas}"
     durability += ("; closed, encrypted at rest" if closed else "") + (", TLS" if tls else "")
     durability += f"; {network.ROUND_TRIP_MICROS / 1000:g} ms round trip between nodes" if delayed else ""
+    durability += f"; --partitions {partitions}" if partitions else ""
     relays = [network.relay(name, [member[port] for member in cluster for port in ("peer", "raft")])] if delayed else []
     urls = [f"{'https' if tls else 'http'}://127.0.0.1:{member['port']}" for member in cluster]
     grpc = [f"127.0.0.1:{member['grpc']}" for member in cluster]

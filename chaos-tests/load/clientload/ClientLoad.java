@@ -19,12 +19,12 @@ import java.util.Map;
  * it; it prints one line of JSON with the names that sqsload uses.
  *
  * <pre>
- * clientload.ClientLoad cycle --url HOST:GRPC_PORT,... --queue NAME --pid PID,... --messages N
- *     --duration SECONDS --warmup SECONDS [--rate MESSAGES_A_SECOND]
+ * clientload.ClientLoad cycle|calls --url HOST:GRPC_PORT,... --queue NAME --pid PID,... --messages N
+ *     --duration SECONDS --warmup SECONDS [--rate MESSAGES_A_SECOND] [--body BYTES]
  * </pre>
  */
 public final class ClientLoad {
-  private static final int BODY_BYTES = 256;
+  private static final String BODY_BYTES = "256";
 
   private ClientLoad() {}
 
@@ -34,7 +34,8 @@ public final class ClientLoad {
         Arrays.stream(options.get("pid").split(",")).map(Integer::valueOf).toList();
     int messages = Integer.parseInt(options.get("messages"));
     int perSecond = Integer.parseInt(options.getOrDefault("rate", "0"));
-    MessageCycle.Shape shape = new MessageCycle.Shape(1, 1, messages, BODY_BYTES, perSecond);
+    int bodyBytes = Integer.parseInt(options.getOrDefault("body", BODY_BYTES));
+    MessageCycle.Shape shape = new MessageCycle.Shape(1, 1, messages, bodyBytes, perSecond);
     TernClient.Builder builder =
         TernClient.builder().endpoints(options.get("url").split(",")).accessKey("test", "test");
     String authority = System.getenv("TERN_CA");
@@ -46,19 +47,26 @@ public final class ClientLoad {
                   SqsGrpc.getCreateQueueMethod(),
                   CreateQueueRequest.newBuilder().setQueueName(options.get("queue")).build())
               .getQueueUrl();
-      MessageCycle cycle = new MessageCycle(client, queueUrl, shape);
-      pass(options.get("warmup"));
-      Account before = Account.read(pids);
-      cycle.measure(true);
-      pass(options.get("duration"));
-      cycle.measure(false);
-      Account used = Account.read(pids).minus(before);
-      long lost = cycle.finish();
-      System.out.println("{" + counts(cycle, lost, used.seconds()) + costs(cycle, used) + "}");
+      System.out.println(
+          arguments[0].equals("calls")
+              ? SingleCalls.run(client, queueUrl, shape, Double.parseDouble(options.get("duration")))
+              : cycle(new MessageCycle(client, queueUrl, shape), options, pids));
       client.call(
           SqsGrpc.getDeleteQueueMethod(),
           DeleteQueueRequest.newBuilder().setQueueUrl(queueUrl).build());
     }
+  }
+
+  private static String cycle(MessageCycle cycle, Map<String, String> options, List<Integer> pids)
+      throws InterruptedException {
+    pass(options.get("warmup"));
+    Account before = Account.read(pids);
+    cycle.measure(true);
+    pass(options.get("duration"));
+    cycle.measure(false);
+    Account used = Account.read(pids).minus(before);
+    long lost = cycle.finish();
+    return "{" + counts(cycle, lost, used.seconds()) + costs(cycle, used) + "}";
   }
 
   private static Map<String, String> options(String[] arguments) {
@@ -67,8 +75,8 @@ public final class ClientLoad {
       options.put(arguments[i].substring(2), arguments[i + 1]);
     }
     List<String> needed = List.of("url", "queue", "pid", "messages", "duration", "warmup");
-    if (!options.keySet().containsAll(needed) || !arguments[0].equals("cycle")) {
-      throw new IllegalArgumentException("usage: cycle, with a value for each of " + needed);
+    if (!options.keySet().containsAll(needed) || !arguments[0].matches("cycle|calls")) {
+      throw new IllegalArgumentException("usage: cycle or calls, with a value for each of " + needed);
     }
     return options;
   }

@@ -253,7 +253,7 @@ int main(int argc, char **argv) {
   run.run_id = ((uint32_t)now_nanos() ^ (uint32_t)getpid() * 2654435761u) | 1;
   if (run.options.rate > 0) run.period_nanos = (int64_t)(1e9 / run.options.rate);
   open_queues(&run);
-  if (run.options.workload == WORKLOAD_PUBLISH) topic_open(&run);
+  if (run.options.topic) topic_open(&run);
   hold(&run);
   open_connections(&run);
   if (run.options.balanced) loop_hear_balancer(&run);
@@ -263,7 +263,7 @@ int main(int argc, char **argv) {
   finish(&run, &outcome);
   report_print(&run, &outcome);
   int failed = run.tally.errors > 0;
-  if (run.options.workload == WORKLOAD_PUBLISH) topic_close(&run);
+  if (run.options.topic) topic_close(&run);
   int queues = run.options.queue_count + run.filler_count;
   for (int i = 0; run.options.delete_after && i < queues; i++) call_on_queue(&run, i, "DeleteQueue");
   release(&run);

@@ -14,9 +14,11 @@ static const char *const USAGE =
     "       publish (to a topic with all the queues; a delivery counts as a message),\n"
     "       and fifo-send  fifo-send-batch10  fifo-cycle  fifo-cycle-batch10\n"
     "  --queue NAME (perf)   --queues N (1; NAME-0..N-1)   --attrs JSON (CreateQueue attributes)\n"
+    "  --topic raw|signed    cycle, pc: a send is a publish to all the queues, and counts once when all have deleted it\n"
     "  --no-create           use queues that exist         --purge   empty them first\n"
     "  --delete-after        delete the queues at the end\n"
     "  --conns C (16)        --duration S (10)   --warmup S (3)   --body BYTES (256)\n"
+    "  --json                the body of a SendMessage is JSON with accents, which the request must escape\n"
     "  --batch N             messages in a send  --groups G (100; FIFO)\n"
     "  --rate R              open loop: R send requests a second, latency from the time each was due\n"
     "  --random              mode pc: each send goes to a random queue, with --rate at a random time (Poisson) and URL\n"
@@ -34,7 +36,8 @@ static const char *const USAGE =
 enum {
   OPT_URL = 1, OPT_QUEUE, OPT_QUEUES, OPT_ATTRS, OPT_NO_CREATE, OPT_PURGE, OPT_DELETE_AFTER, OPT_CONNS,
   OPT_DURATION, OPT_WARMUP, OPT_BODY, OPT_BATCH, OPT_GROUPS, OPT_RATE, OPT_CONSUMERS, OPT_PREFILL,
-  OPT_HOLD, OPT_MAX, OPT_WAIT, OPT_PID, OPT_VERIFY, OPT_PARTITIONS, OPT_TIMELINE, OPT_BALANCED, OPT_RANDOM, OPT_HELP
+  OPT_HOLD, OPT_MAX, OPT_WAIT, OPT_PID, OPT_VERIFY, OPT_PARTITIONS, OPT_TIMELINE, OPT_BALANCED, OPT_RANDOM,
+  OPT_TOPIC, OPT_JSON, OPT_HELP
 };
 
 static const struct option LONG_OPTIONS[] = {
@@ -63,6 +66,8 @@ static const struct option LONG_OPTIONS[] = {
     {"timeline", no_argument, NULL, OPT_TIMELINE},
     {"balanced", no_argument, NULL, OPT_BALANCED},
     {"random", no_argument, NULL, OPT_RANDOM},
+    {"topic", required_argument, NULL, OPT_TOPIC},
+    {"json", no_argument, NULL, OPT_JSON},
     {"help", no_argument, NULL, OPT_HELP},
     {NULL, 0, NULL, 0}};
 
@@ -125,6 +130,7 @@ static void parse_mode(struct options *options, const char *mode) {
   else if (!strcmp(base, "cycle")) options->workload = WORKLOAD_CYCLE;
   else if (!strcmp(base, "pc")) options->workload = WORKLOAD_PRODUCE_CONSUME;
   else die("unknown mode, see --help");
+  if (options->workload == WORKLOAD_PUBLISH) options->topic = TOPIC_SIGNED;
 }
 
 static void apply(struct options *options, int option, char *value) {
@@ -155,7 +161,13 @@ static void apply(struct options *options, int option, char *value) {
       break;
     case OPT_TIMELINE: options->timeline = true; break;
     case OPT_BALANCED: options->balanced = true; break;
+    case OPT_JSON: options->json = true; break;
     case OPT_RANDOM: options->random = true; break;
+    case OPT_TOPIC:
+      if (!strcmp(value, "raw")) options->topic = TOPIC_RAW;
+      else if (!strcmp(value, "signed")) options->topic = TOPIC_SIGNED;
+      else die("--topic is raw or signed");
+      break;
     case OPT_HELP: fputs(USAGE, stdout); exit(0);
     default: fputs(USAGE, stderr); exit(2);
   }
@@ -182,6 +194,10 @@ static void check(const struct options *options) {
   }
   if (options->random && (options->workload != WORKLOAD_PRODUCE_CONSUME || options->consumers < options->queue_count)) {
     die("--random needs the mode pc, and a consumer for each queue");
+  }
+  bool may_publish = options->workload != WORKLOAD_SEND && options->workload != WORKLOAD_RECEIVE_DELETE;
+  if (options->topic && (!may_publish || options->fifo || options->batch > 1)) {
+    die("a topic needs the mode publish, cycle or pc, with single messages and standard queues");
   }
   if (strlen(options->queue_name) > 80) die("--queue is too long");
   if (options->queue_attributes && strlen(options->queue_attributes) > 2000) die("--attrs is too long");

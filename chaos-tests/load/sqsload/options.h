@@ -14,10 +14,12 @@ enum {
   MAX_HELD = 119984,          // the SQS limit of what is in flight, less the connections of a row
   MAX_BATCH = 10,             // the SQS limit of one batch or one receive
   MIN_BODY_BYTES = 40,        // the header every message body starts with, see sqs.h
-  MAX_BODY_BYTES = 262144
+  MAX_BODY_BYTES = 1048576
 };
 
 enum workload { WORKLOAD_PUBLISH, WORKLOAD_SEND, WORKLOAD_RECEIVE_DELETE, WORKLOAD_CYCLE, WORKLOAD_PRODUCE_CONSUME };
+
+enum topic { TOPIC_NONE, TOPIC_RAW, TOPIC_SIGNED };
 
 struct endpoint {
   char host[256];  // host:port, as the Host header wants it
@@ -29,6 +31,7 @@ struct options {
   const char *mode_name;
   enum workload workload;
   bool fifo;
+  enum topic topic;  // with a topic, a send is a publish that reaches every queue
 
   struct endpoint endpoints[MAX_ENDPOINTS];
   int endpoint_count;
@@ -49,6 +52,7 @@ struct options {
   int receive_max;    // MaxNumberOfMessages
   int wait_seconds;   // WaitTimeSeconds
   int body_bytes;
+  bool json;  // the filling of a body is JSON with accents
   long hold;  // messages put in flight before anything is measured
   int fifo_groups;
   long prefill;       // messages loaded before the clock starts; -1 until decided

@@ -91,6 +91,7 @@ void report_print(const struct run *run, const struct outcome *outcome) {
   bool sends_only = workload == WORKLOAD_SEND || workload == WORKLOAD_PUBLISH;
   double messages = (double)run->tally.messages[sends_only ? SEND : DELETE];
   if (workload == WORKLOAD_PUBLISH) messages *= run->options.queue_count;
+  else if (run->options.topic) messages /= run->options.queue_count;
   putchar('{');
   print_throughput(run, outcome, messages);
   print_publishes(run, outcome);

@@ -53,7 +53,7 @@ struct ledger {
   uint64_t reconnects;
   uint64_t empty_in_a_row;
   int64_t last_message_nanos;
-  uint8_t *marks;  // by sequence number
+  uint8_t *marks;  // by sequence number, and behind a topic by queue too
   uint64_t marks_capacity;
 };
 
@@ -63,7 +63,7 @@ struct run {
   enum phase phase;
   char *queue_urls[MAX_QUEUES];
   int filler_count;  // queues that only take up a place, see --partitions; their URLs follow the others
-  char *topic_arn;  // mode publish
+  char *topic_arn;
   struct connection *connections;
   int epoll_fd;
   int *waiting;  // connections free for the next open-loop send

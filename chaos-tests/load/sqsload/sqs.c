@@ -14,16 +14,26 @@ enum {
 };
 
 size_t sqs_max_request_bytes(int body_bytes) {
-  size_t entry = (size_t)body_bytes + ENTRY_OVERHEAD_BYTES;
+  size_t entry = (size_t)body_bytes * 5 / 4 + ENTRY_OVERHEAD_BYTES;
   if (entry < MAX_HANDLE_BYTES + ENTRY_OVERHEAD_BYTES) entry = MAX_HANDLE_BYTES + ENTRY_OVERHEAD_BYTES;
   return MAX_QUEUE_URL_BYTES + MAX_BATCH * entry;
 }
+
+// One record of a JSON body as a request spells it. Its escapes add less than a quarter.
+static const char RECORD[] =
+    "{\\\"customer\\\":\\\"Zoë Müller-Łukasiewicz\\\",\\\"total\\\":1249.5,\\\"currency\\\":\\\"€\\\","
+    "\\\"note\\\":\\\"Please leave the parcel at the café next door\\\",\\\"paid\\\":true},\\n";
+enum { RECORD_ESCAPES = 17 };
 
 static char *write_message(char *to, const struct send_request *request, int index) {
   uint64_t sequence = request->header.sequence + (uint64_t)index;
   to += sprintf(to, "\"MessageBody\":\"%08" PRIx32 "%016" PRIx64 "%016" PRIx64, request->header.run_id,
                 sequence, (uint64_t)request->header.due_nanos);
   int filling = request->body_bytes - MIN_BODY_BYTES;
+  int record_bytes = (int)sizeof RECORD - 1 - RECORD_ESCAPES;
+  for (; request->json && filling >= record_bytes; filling -= record_bytes) {
+    to = mempcpy(to, RECORD, sizeof RECORD - 1);
+  }
   memset(to, 'x', (size_t)filling);
   to += filling;
   *to++ = '"';
@@ -101,6 +111,13 @@ static bool hex_value(const char *text, int digits, uint64_t *value) {
   }
   *value = sum;
   return true;
+}
+
+const char *message_in_envelope(const char *body, size_t length, uint32_t run_id) {
+  char start[16];
+  int start_bytes = sprintf(start, "\"%08" PRIx32 "0", run_id);  // The zero is the sequence's, and no UUID has it there.
+  const char *found = memmem(body, length, start, (size_t)start_bytes);
+  return found ? found + 1 : body;
 }
 
 bool message_header_read(const char *body, size_t length, struct message_header *header) {

@@ -21,6 +21,7 @@ struct send_request {
   struct message_header header;
   int messages;
   int body_bytes;
+  bool json;
   int fifo_groups;  // 0 for a standard queue
 };
 
@@ -38,6 +39,9 @@ const char *sqs_delete_operation(int handle_count);
 
 // The next value of the string member `name` (given with its quotes) between from and end, or NULL.
 const char *json_string(const char *from, const char *end, const char *name, size_t *length);
+
+// Where a message of this run begins inside the envelope of a notification; without one, where the body begins.
+const char *message_in_envelope(const char *body, size_t length, uint32_t run_id);
 
 // False when the body is too short or not hexadecimal.
 bool message_header_read(const char *body, size_t length, struct message_header *header);

@@ -64,11 +64,13 @@ void topic_open(struct run *run) {
   snprintf(form, sizeof form, "Action=CreateTopic&Version=2010-03-31&Name=%s", run->options.queue_name);
   run->topic_arn = form_call(run, form, "TopicArn");
   escape(run->topic_arn, topic, sizeof topic);
+  const char *attributes =
+      run->options.topic == TOPIC_RAW ? "&Attributes.entry.1.key=RawMessageDelivery&Attributes.entry.1.value=true" : "";
   for (int i = 0; i < run->options.queue_count; i++) {
     char *arn = queue_arn(run, i);
     escape(arn, queue, sizeof queue);
-    snprintf(form, sizeof form, "Action=Subscribe&Version=2010-03-31&Protocol=sqs&TopicArn=%s&Endpoint=%s", topic,
-             queue);
+    snprintf(form, sizeof form, "Action=Subscribe&Version=2010-03-31&Protocol=sqs&TopicArn=%s&Endpoint=%s%s", topic,
+             queue, attributes);
     free(form_call(run, form, "SubscriptionArn"));
     free(arn);
   }

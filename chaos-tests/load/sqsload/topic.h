@@ -1,4 +1,4 @@
-// A topic with every queue of the run subscribed to it, for mode publish: SNS over form parameters.
+// A topic with every queue of the run subscribed to it: SNS over form parameters.
 #ifndef SQSLOAD_TOPIC_H
 #define SQSLOAD_TOPIC_H
 

@@ -25,6 +25,7 @@ static size_t write_body(struct run *run, struct connection *connection, const c
           .header = {run->run_id, run->ledger.next_sequence, connection->due_nanos},
           .messages = messages,
           .body_bytes = options->body_bytes,
+          .json = options->json,
           .fifo_groups = options->fifo ? options->fifo_groups : 0};
       run->ledger.next_sequence += (uint64_t)messages;
       connection->messages_sent = messages;
@@ -48,7 +49,7 @@ static size_t write_body(struct run *run, struct connection *connection, const c
 static size_t write_request(struct run *run, struct connection *connection) {
   const struct endpoint *endpoint = &run->options.endpoints[connection->endpoint];
   connection->first_sequence = run->ledger.next_sequence;
-  if (run->options.workload == WORKLOAD_PUBLISH) {
+  if (run->options.topic && connection->operation == SEND) {
     connection->messages_sent = 1;
     size_t form_bytes =
         topic_write_publish(run->scratch, run, run->ledger.next_sequence++, connection->due_nanos);
@@ -64,6 +65,18 @@ static int64_t next_gap_nanos(struct run *run) {
   return (int64_t)(-log(1 - erand48(run->arrivals)) * (double)run->period_nanos);
 }
 
+// Behind a topic, a cycler visits all queues after each publish. Otherwise it keeps its queue, unless that would
+// give some queues more connections than others: then it takes the next one for each cycle.
+static int next_queue(const struct run *run, const struct connection *connection, enum operation next) {
+  const struct options *options = &run->options;
+  if (options->random && next == SEND) return (int)(random() % options->queue_count);
+  if (connection->role != CYCLER || next == DELETE) return connection->queue;
+  if (options->topic && next == SEND) return 0;
+  if (!options->topic && options->connections % options->queue_count == 0) return connection->queue;
+  bool moves_on = next == SEND || connection->operation == DELETE || run->phase == PHASE_DRAIN;
+  return (connection->queue + moves_on) % options->queue_count;
+}
+
 // An open-loop send waits for its time; anything else goes out at once.
 static void issue(struct run *run, struct connection *connection, enum operation operation) {
   connection->busy = false;
@@ -76,7 +89,7 @@ static void issue(struct run *run, struct connection *connection, enum operation
   }
   connection->due_nanos = paced ? run->next_due_nanos : nanos;
   if (paced) run->next_due_nanos += next_gap_nanos(run);
-  if (run->options.random && operation == SEND) connection->queue = (int)(random() % run->options.queue_count);
+  connection->queue = next_queue(run, connection, operation);
   if (run->options.balanced) loop_follow_balancer(run, connection);
   connection->operation = operation;
   connection->busy = true;
@@ -96,28 +109,38 @@ static enum operation first_operation(const struct run *run, const struct connec
   return connection->role == CONSUMER ? RECEIVE : SEND;
 }
 
+static bool cycle_goes_on(const struct run *run, const struct connection *connection) {
+  if (connection->operation == SEND) return true;
+  if (!run->options.topic) return false;
+  return connection->operation == RECEIVE || connection->queue + 1 < run->options.queue_count;
+}
+
 // What follows a successful operation; after a failure a connection starts over.
 static enum operation next_operation(const struct run *run, const struct connection *connection) {
   bool holds_messages = connection->operation == RECEIVE && connection->handle_count > 0;
   if (holds_messages && run->phase != PHASE_DONE) return DELETE;
   bool cycling = run->phase == PHASE_WARM_UP || run->phase == PHASE_MEASURE;
-  if (cycling && connection->role == CYCLER && connection->operation == SEND) return RECEIVE;
+  if (cycling && connection->role == CYCLER && cycle_goes_on(run, connection)) return RECEIVE;
   return first_operation(run, connection);
 }
 
 enum mark { ACKNOWLEDGED = 1, RECEIVED = 2 };
 
+static int copies(const struct run *run) { return run->options.topic ? run->options.queue_count : 1; }
+
 // Message by message, in either order: in a count, one that came without being acknowledged would hide a lost one.
-static void mark(struct ledger *ledger, uint64_t sequence, enum mark what) {
+static void mark(struct run *run, uint64_t sequence, int copy, enum mark what) {
+  struct ledger *ledger = &run->ledger;
   if (sequence >= ledger->next_sequence) return;  // not a number we gave out
-  if (sequence >= ledger->marks_capacity) {
-    uint64_t capacity = sequence * 2 + 65536;
+  uint64_t place = sequence * (uint64_t)copies(run) + (uint64_t)copy;
+  if (place >= ledger->marks_capacity) {
+    uint64_t capacity = place * 2 + 65536;
     ledger->marks = realloc(ledger->marks, capacity);
     if (!ledger->marks) die("out of memory");
     memset(ledger->marks + ledger->marks_capacity, 0, capacity - ledger->marks_capacity);
     ledger->marks_capacity = capacity;
   }
-  uint8_t *marks = &ledger->marks[sequence];
+  uint8_t *marks = &ledger->marks[place];
   if (*marks & what) ledger->duplicates++;
   else if (*marks == ACKNOWLEDGED) ledger->missing--;
   else if (!*marks && what == ACKNOWLEDGED) ledger->missing++;
@@ -128,7 +151,9 @@ static void mark(struct ledger *ledger, uint64_t sequence, enum mark what) {
 static void book_send(struct run *run, const struct connection *connection, int messages) {
   run->ledger.acknowledged += (uint64_t)messages;
   if (!run->options.verify || messages < connection->messages_sent) return;
-  for (int i = 0; i < messages; i++) mark(&run->ledger, connection->first_sequence + (uint64_t)i, ACKNOWLEDGED);
+  for (int i = 0; i < messages; i++) {
+    for (int copy = 0; copy < copies(run); copy++) mark(run, connection->first_sequence + (uint64_t)i, copy, ACKNOWLEDGED);
+  }
 }
 
 static void keep_handles(struct connection *connection, const char *body, const char *end) {
@@ -157,12 +182,13 @@ static int book_receive(struct run *run, struct connection *connection, const ch
   size_t length;
   for (const char *value = body; (value = json_string(value, end, "\"Body\"", &length)); value += length) {
     struct message_header header;
-    if (!message_header_read(value, length, &header) || header.run_id != run->run_id) {
+    const char *message = run->options.topic == TOPIC_SIGNED ? message_in_envelope(value, length, run->run_id) : value;
+    if (!message_header_read(message, length - (size_t)(message - value), &header) || header.run_id != run->run_id) {
       run->ledger.foreign++;
       continue;
     }
     if (measuring(run)) histogram_add(&run->tally.end_to_end, nanos - header.due_nanos);
-    if (run->options.verify) mark(&run->ledger, header.sequence, RECEIVED);
+    if (run->options.verify) mark(run, header.sequence, run->options.topic ? connection->queue : 0, RECEIVED);
   }
   if (connection->handle_count) {
     run->ledger.empty_in_a_row = 0;
