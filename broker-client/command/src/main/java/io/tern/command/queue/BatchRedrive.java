@@ -101,7 +101,7 @@ final class BatchRedrive {
       request.addNumbers(message.getPeeked().getNumber());
       request.addMessageIds(message.getPeeked().getMessage().getMessageId());
     }
-    TakeOutResult result = session.console().takeOut(request.build());
+    TakeOutResult result = TakeOuts.all(session, request.build());
     moved += result.getTakenCount();
     for (SkippedMessage message : result.getSkippedList()) {
       if (message.getTryAgain()) {

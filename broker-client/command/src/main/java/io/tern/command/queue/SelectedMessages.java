@@ -49,9 +49,7 @@ final class SelectedMessages {
     return client.run(session -> {
       String url = QueueNames.url(session, name);
       TakeOutResult result =
-          session
-              .console()
-              .takeOut(
+          TakeOuts.all(session,
                   TakeOutRequest.newBuilder()
                       .setQueueUrl(url)
                       .setPart(part(session, url))

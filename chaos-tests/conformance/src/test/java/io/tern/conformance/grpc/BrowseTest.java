@@ -1,5 +1,8 @@
 package io.tern.conformance.grpc;
 
+import java.util.TreeSet;
+import io.tern.proto.console.SkippedMessage;
+import java.util.Set;
 import static io.tern.conformance.grpc.GrpcFailures.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -156,12 +159,23 @@ class BrowseTest {
     heads.forEach(
         head -> send(url, head + (head.equals(heads.getLast()) ? "" : "x".repeat(1_000_000))));
 
-    TakeOutResult result =
-        takeOut(
-            out(url, other, LongStream.rangeClosed(1, heads.size()).boxed().toArray(Long[]::new)));
+    // How many messages one call has time for depends on the machine.
+    Set<Long> left = new TreeSet<>(LongStream.rangeClosed(1, heads.size()).boxed().toList());
+    await()
+        .pollInSameThread()
+        .atMost(WITHIN.multipliedBy(10))
+        .until(() -> {
+          TakeOutResult result = takeOut(out(url, other, left.toArray(Long[]::new)));
+          assertThat(result.getSkippedList()).allMatch(SkippedMessage::getTryAgain);
+          result.getTakenList().forEach(left::remove);
+          return left.isEmpty();
+        });
 
-    assertThat(result.getSkippedList()).isEmpty();
-    await().atMost(WITHIN).until(() -> bodies(in(other).setPreviewBytes(3)).equals(heads));
+    await()
+        .atMost(WITHIN.multipliedBy(5))
+        .until(() ->
+            browse(in(other).addNumbers(1).setPreviewBytes(1)).getTotal() == heads.size());
+    assertThat(bodies(in(other).setPreviewBytes(3))).isEqualTo(heads);
   }
 
   @ParameterizedTest

@@ -35,5 +35,11 @@ public final class BrowseLimits {
   /** How long such a call waits before each further entry while an outbox is full. */
   public static final int MOVE_PAUSE_MILLIS = 25;
 
+  /**
+   * After this time such a call begins no further read or entry, and names the messages that are
+   * left. It must answer within {@link Limits#EXCHANGE_MILLIS}, or nobody learns what it has moved.
+   */
+  public static final long MOVE_MILLIS = 15_000;
+
   private BrowseLimits() {}
 }

@@ -104,13 +104,10 @@ final class Browse {
         || foundBytes >= GrpcLimits.PEEK_BYTES;
   }
 
-  /**
-   * Each call gets one message further at least. Those named by number are few, and all are read.
-   */
+  /** Each call gets one message further at least. */
   private boolean isSpent() {
     long millis = TimeUnit.NANOSECONDS.toMillis(term.ports().clock().monotonicNanos() - begunNanos);
     return answer.getLookedAt() > 0
-        && call.getNumbersCount() == 0
         && (answer.getLookedAt() >= BrowseLimits.BROWSE_ROWS
             || readBytes >= BrowseLimits.BROWSE_BYTES
             || millis >= BrowseLimits.BROWSE_MILLIS);

@@ -1,5 +1,6 @@
 package io.tern.node.queues;
 
+import io.tern.node.config.WallClock;
 import io.tern.disk.PeekedRows;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.partition.PartitionRouter;
@@ -207,6 +208,10 @@ public final class QueueRouter {
   /** Where consumers report what they do with messages. */
   public Recorder recorder() {
     return recorder;
+  }
+
+  public WallClock clock() {
+    return router.clock();
   }
 
   PartitionRouter partitions() {

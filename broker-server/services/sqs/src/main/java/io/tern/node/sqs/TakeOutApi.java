@@ -60,6 +60,7 @@ final class TakeOutApi {
   private static final String NO_SOURCE = "it has no source queue";
   private static final String OUTBOX_FULL =
       "too many messages are already being moved there; try again";
+  private static final String NO_TIME = "the messages before it took too long; try again";
   private static final String GONE = "it is not in the queue any more";
   private static final String IN_FLIGHT = "it is in flight";
   private static final String NOT_UPGRADED = IN_FLIGHT + ", and taking it needs all nodes upgraded";
@@ -159,6 +160,7 @@ final class TakeOutApi {
 
     private final Set<Long> delivered = new HashSet<>();
     private final TakeOutResult.Builder result = TakeOutResult.newBuilder();
+    private final long begunNanos = queues.clock().monotonicNanos();
 
     /** Whether every node knows the flags of the command. */
     private final boolean hasFlags =
@@ -178,10 +180,24 @@ final class TakeOutApi {
 
     /** The leader tells of them oldest first, so a FIFO group keeps its order. */
     CompletableFuture<TakeOutResult> takeOut() {
+      return chooseBeyond(0)
+          .thenCompose(_ -> sendToTargets())
+          .thenCompose(_ -> take(List.copyOf(chosen), BrowseLimits.MOVE_ENTRIES))
+          .whenComplete((_, failure) -> {
+            if (failure == null || result.getTakenCount() > 0) {
+              AuditLog.takenOut(caller, request, result.getTakenList());
+            }
+          })
+          .thenApply(_ -> result());
+    }
+
+    /** Reads the messages page by page, while there is time. */
+    private CompletableFuture<Void> chooseBeyond(long number) {
       BrowseCall.Builder look =
           BrowseCall.newBuilder()
               .addAllNumbers(request.getNumbersList())
               .setMaxMessages(request.getNumbersCount())
+              .setBeyond(number)
               .setPreviewBytes(MAPPING_REPORT.length());
       return browsing
           .ask(caller, queue, request.getPart(), look)
@@ -190,15 +206,19 @@ final class TakeOutApi {
                   directory.mirror().recipients().read(() -> findSubscriptions(found))))
           .thenCompose(found -> {
             found.getMessagesList().forEach(this::choose);
-            return sendToTargets();
-          })
-          .thenCompose(_ -> take(List.copyOf(chosen), BrowseLimits.MOVE_ENTRIES))
-          .whenComplete((_, failure) -> {
-            if (failure == null || result.getTakenCount() > 0) {
-              AuditLog.takenOut(caller, request, result.getTakenList());
+            if (found.getNext() > 0) {
+              if (hasTime()) {
+                return chooseBeyond(found.getNext());
+              }
+              skipped.tailMap(found.getNext(), false).replaceAll((_, _) -> NO_TIME);
             }
-          })
-          .thenApply(_ -> result());
+            return CompletableFuture.completedFuture(null);
+          });
+    }
+
+    private boolean hasTime() {
+      return TimeUnit.NANOSECONDS.toMillis(queues.clock().monotonicNanos() - begunNanos)
+          < BrowseLimits.MOVE_MILLIS;
     }
 
     /** Repeats the command for the messages that did not fit into its log entry or their outbox. */
@@ -219,7 +239,7 @@ final class TakeOutApi {
             }
             List<ChosenMessage> left = note(messages, fates);
             int further = left.size() < messages.size() ? BrowseLimits.MOVE_ENTRIES : entries - 1;
-            if (left.isEmpty() || further == 0) {
+            if (left.isEmpty() || further == 0 || !hasTime()) {
               return CompletableFuture.completedFuture(null);
             }
             long pauseMillis =
@@ -388,7 +408,7 @@ final class TakeOutApi {
               .addSkippedBuilder()
               .setNumber(number)
               .setWhy(why)
-              .setTryAgain(why.equals(OUTBOX_FULL)));
+              .setTryAgain(why.equals(OUTBOX_FULL) || why.equals(NO_TIME)));
       return result.build();
     }
   }
