@@ -127,6 +127,12 @@
   labels: {severity: warning}
   annotations:
     summary: Queue {{ $labels.queue }} has new dead letters.
+- alert: TernQueuePaused
+  expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernQueuePaused"}) > 0
+  for: 1h
+  labels: {severity: warning}
+  annotations:
+    summary: Queue {{ $labels.queue }} is paused, and messages have waited in it for an hour.
 - alert: TernMovesWaiting
   expr: max by (account, queue) (tern_queue_condition{NODES,condition="TernMovesWaiting"}) > 0
   labels: {severity: warning}

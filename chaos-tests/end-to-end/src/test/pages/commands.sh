@@ -24,7 +24,7 @@ run tern-queue-move-messages
 says 'moved 2 of 2'
 run tern-queue-delete-messages
 says 'deleted 1 of 1'
-run tern-queue-purge tern-queue-redrive tern-queue-update
+run tern-queue-pause tern-queue-resume tern-queue-purge tern-queue-redrive tern-queue-update
 run tern-queue-place tern-queue-placement
 says 'placed by an operator'
 run tern-queue-pin tern-queue-unpin
@@ -39,7 +39,11 @@ run tern-topology
 says billing
 run tern-recording-start tern-recording-list tern-recording-stop tern-trace
 says 'copies found: 0'
-run tern-subscription-delete tern-topic-delete
+tern topic create ledger.fifo --content-based-deduplication --attribute 'ArchivePolicy={"MessageRetentionPeriod":1}'
+tern topic publish ledger.fifo '{"customer": {"id": 17}}' --group 17
+run tern-topic-search
+says 'found 1'
+run tern-topic-delete-message tern-subscription-delete tern-topic-delete
 run tern-stream-create tern-stream-put tern-stream-update tern-stream-reshard
 says '2 -> 4 -> 8 shards'
 run tern-stream-list tern-stream-describe tern-stream-tail
@@ -85,7 +89,12 @@ openssl rand -base64 32 >new.key
 run tern-encryption-rotate tern-encryption-add-key tern-encryption-status
 tern cluster backup after-the-new-key
 run tern-encryption-retire-keys
-run tern-queue-delete tern-import
+tern queue send orders tea
+run tern-queue-delete tern-queue-deleted
+says orders
+run tern-queue-undelete tern-queue-delete tern-queue-erase tern-audit
+says DeleteQueue
+run tern-import
 says from-dev
 run tern-export
 says 'format: tern'

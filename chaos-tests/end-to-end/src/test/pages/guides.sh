@@ -14,6 +14,19 @@ eventually is_dead_lettered
 run redrive
 says 'a broken cup'
 
+page docs/operation/on-call.md
+run stop-repair-and-undo
+both_have_failed() { tern queue search unpaid >output && says 'found 2'; }
+eventually both_have_failed
+run pause-a-queue replay-some-of-the-dead-letters
+says 'moved 1 message'
+eventually sh -c 'tern queue search payments | grep "found 1"'
+run undelete-a-queue
+says 'is back'
+is_audited() { run who-changed-what && says UndeleteQueue; }
+run who-changed-what
+eventually is_audited
+
 page docs/topics/topics.md
 run fan-out
 [ "$(grep -c 'a cup of tea' output)" = 2 ]

@@ -28,6 +28,7 @@ import io.tern.command.cluster.RemoveNode;
 import io.tern.command.cluster.ResumeCluster;
 import io.tern.command.cluster.RetireMasterKeys;
 import io.tern.command.cluster.RotateDataKey;
+import io.tern.command.cluster.ShowAudit;
 import io.tern.command.cluster.ShowLogReaders;
 import io.tern.command.cluster.ShowOverview;
 import io.tern.command.imports.ExportCommand;
@@ -36,9 +37,11 @@ import io.tern.command.output.Console;
 import io.tern.command.queue.CreateQueue;
 import io.tern.command.queue.DeleteMessages;
 import io.tern.command.queue.DeleteQueue;
+import io.tern.command.queue.DeletedQueues;
 import io.tern.command.queue.DescribeQueue;
 import io.tern.command.queue.ListQueues;
 import io.tern.command.queue.MoveMessages;
+import io.tern.command.queue.PauseQueue;
 import io.tern.command.queue.PeekMessages;
 import io.tern.command.queue.PinQueue;
 import io.tern.command.queue.PlaceQueue;
@@ -65,6 +68,7 @@ import io.tern.command.subscription.CreateSubscription;
 import io.tern.command.subscription.DeleteSubscription;
 import io.tern.command.subscription.DescribeSubscription;
 import io.tern.command.subscription.ListSubscriptions;
+import io.tern.command.subscription.PauseSubscription;
 import io.tern.command.subscription.UpdateSubscription;
 import io.tern.command.testmode.AdvanceClock;
 import io.tern.command.testmode.ListEmails;
@@ -73,10 +77,12 @@ import io.tern.command.testmode.PeekQueue;
 import io.tern.command.testmode.ResetNode;
 import io.tern.command.testmode.ShowClock;
 import io.tern.command.topic.CreateTopic;
+import io.tern.command.topic.DeleteArchivedMessage;
 import io.tern.command.topic.DeleteTopic;
 import io.tern.command.topic.DescribeTopic;
 import io.tern.command.topic.ListTopics;
 import io.tern.command.topic.PublishMessage;
+import io.tern.command.topic.SearchArchive;
 import io.tern.command.topic.ShowTopology;
 import io.tern.command.topic.TryMessage;
 import io.tern.command.trace.ListRecordings;
@@ -117,6 +123,7 @@ public final class TernCommands {
     this.console = console;
     List<Branch> all = new ArrayList<>(first);
     all.add(Branch.Leaf.of("overview", () -> new ShowOverview(console)));
+    all.add(Branch.Leaf.of("audit", () -> new ShowAudit(console)));
     all.add(cluster(ofCluster));
     all.add(queue());
     all.add(topic());
@@ -200,6 +207,8 @@ public final class TernCommands {
             Branch.Leaf.of("search", () -> new SearchMessages(console)),
             Branch.Leaf.of("move-messages", () -> new MoveMessages(console)),
             Branch.Leaf.of("delete-messages", () -> new DeleteMessages(console)),
+            Branch.Leaf.of("pause", () -> new PauseQueue.Pause(console)),
+            Branch.Leaf.of("resume", () -> new PauseQueue.Resume(console)),
             Branch.Leaf.of("purge", () -> new PurgeQueue(console)),
             Branch.Leaf.of("spread", () -> new SpreadQueue(console)),
             Branch.Leaf.of("placement", () -> new ShowPlacement(console)),
@@ -208,7 +217,10 @@ public final class TernCommands {
             Branch.Leaf.of("unpin", () -> new PinQueue.Unpin(console)),
             Branch.Leaf.of("redrive", () -> new RedriveQueue(console)),
             Branch.Leaf.of("transfer", () -> new TransferMessages(console)),
-            Branch.Leaf.of("delete", () -> new DeleteQueue(console))));
+            Branch.Leaf.of("delete", () -> new DeleteQueue(console)),
+            Branch.Leaf.of("deleted", () -> new DeletedQueues.Show(console)),
+            Branch.Leaf.of("undelete", () -> new DeletedQueues.Undelete(console)),
+            Branch.Leaf.of("erase", () -> new DeletedQueues.Erase(console))));
   }
 
   private Branch topic() {
@@ -221,6 +233,8 @@ public final class TernCommands {
             Branch.Leaf.of("describe", () -> new DescribeTopic(console)),
             Branch.Leaf.of("publish", () -> new PublishMessage(console)),
             Branch.Leaf.of("test", () -> new TryMessage(console)),
+            Branch.Leaf.of("search", () -> new SearchArchive(console)),
+            Branch.Leaf.of("delete-message", () -> new DeleteArchivedMessage(console)),
             Branch.Leaf.of("delete", () -> new DeleteTopic(console))));
   }
 
@@ -233,6 +247,8 @@ public final class TernCommands {
             Branch.Leaf.of("list", () -> new ListSubscriptions(console)),
             Branch.Leaf.of("describe", () -> new DescribeSubscription(console)),
             Branch.Leaf.of("update", () -> new UpdateSubscription(console)),
+            Branch.Leaf.of("pause", () -> new PauseSubscription.Pause(console)),
+            Branch.Leaf.of("resume", () -> new PauseSubscription.Resume(console)),
             Branch.Leaf.of("delete", () -> new DeleteSubscription(console))));
   }
 

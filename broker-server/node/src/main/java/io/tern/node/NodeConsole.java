@@ -26,7 +26,7 @@ final class NodeConsole {
     apis.sqs()
         .addBrowsingTo(table, queues, apis.directory(), apis.authorizer(), services.redrives());
 
-    services.sqs().addPlacementTo(table);
+    services.sqs().addControlsTo(table, apis.authorizer());
     // Topics, the resources of all services, and what feeds what.
     new ResourceApi(figures, services.sns().consoleOperations(apis.authorizer(), figures::of))
         .addTo(table);

@@ -9,6 +9,8 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
 import io.tern.node.api.ResourceResolvers;
 import io.tern.node.applications.Applications;
+import io.tern.node.audit.AuditTrail;
+import io.tern.node.audit.TrailMachine;
 import io.tern.node.backup.ServiceLosses;
 import io.tern.node.backup.TieredObjects;
 import io.tern.node.cloudwatch.CloudWatchService;
@@ -83,13 +85,15 @@ final class Services implements AutoCloseable {
           DeliveryStreamDirectory.STORAGE,
           StreamMappings.STORAGE,
           TimerMachine.STORAGE,
-          MetricMachine.STORAGE);
+          MetricMachine.STORAGE,
+          TrailMachine.STORAGE);
 
   private final SqsService sqs;
   private final SnsService sns;
   private final LambdaService lambda;
   private final Timers timers;
   private final Redrives redrives;
+  private final AuditTrail trail;
   private final List<Service> all;
   private final List<ResourceType<?>> resourceTypes;
 
@@ -150,6 +154,8 @@ final class Services implements AutoCloseable {
     services.add(new Applications(kinesis.streams()));
     services.add(links);
     services.add(traces);
+    trail = new AuditTrail(node);
+    services.add(trail);
     services.forEach(Services::requireListed);
     services.forEach(Services::requireFailureMetrics);
     for (Service.Factory factory : additional) {
@@ -300,7 +306,8 @@ final class Services implements AutoCloseable {
     timers.sendWith(handlers, resourceTypes);
     return handlers
         .guarded(authorizer::admit)
-        .audited(new AuditLog.Arns(authorizer::auditedArn, this::typeOf, this::auditFields));
+        .audited(
+            new AuditLog.Arns(authorizer::auditedArn, this::typeOf, this::auditFields, trail::add));
   }
 
   void started() {

@@ -1,151 +1,156 @@
 package io.tern.protocols;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.MessageContent;
 import io.tern.state.limits.BrowseLimits;
-import java.io.IOException;
-import java.math.BigDecimal;
+import io.tern.state.limits.ErrorCode;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
- * What somebody looks for in messages: text in any case, which may also be read as {@code path =
- * value}. Every text is a valid search, and none runs code or a pattern of the caller's.
+ * What somebody looks for in messages. Plain text is one phrase. An expression has conditions that
+ * are joined by {@code and}: {@code path = value}, {@code sent >= TIME}, and text. No search runs
+ * code or a pattern of the caller's.
  */
 public final class MessageSearch {
-  private static final JsonFactory JSON =
-      JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
-  private static final Pattern COMPARISON =
-      Pattern.compile("(?:\\$\\.?|\\.)?([^\\s=]+)\\s*==?\\s*(.+)");
-  private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-  private static final Pattern STEP = Pattern.compile("[^.\\[\\]]+|\\[\\d+]");
-  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d{1,6})?");
+  private static final String PATH = "[\\p{L}\\p{N}_$@.\\[\\]:-]+";
 
-  /** Where the envelope of a notification has what was published. */
-  private static final String PUBLISHED = "Message";
+  /** A quote counts only around whole words, so that an apostrophe is none. */
+  private static final Pattern QUOTED = Pattern.compile("(?<![^\\s=])(\"[^\"]*\"|'[^']*')(?!\\S)");
 
-  private final String text;
-  private final String name;
-  private final List<String> path;
-  private final String value;
-  private final boolean quoted;
-  private final boolean isId;
-  private final @Nullable BigDecimal number;
+  private static final Pattern AND = Pattern.compile("(?i)(?:^|\\s)and(?:\\s|$)");
+  private static final Pattern TIME = Pattern.compile("sent\\s*([<>]=?)\\s*(.*)");
+  private static final Pattern EQUALS = Pattern.compile(PATH + "\\s*==?\\s*(.*)");
+  private static final Pattern OPERATOR =
+      Pattern.compile(PATH + "(\\s*!=|\\s+([<>]=?|<>|=~|~)\\s).*");
 
+  /** In a value, these show that its author expected an operator that there is not. */
+  private static final Pattern STRAY =
+      Pattern.compile("(?i)^not\\s|\\s(or|not|==?|!=|[<>]=?)(\\s|$)|&&|\\|\\||^[\"'=~]");
+
+  private final List<TextCondition> texts = new ArrayList<>();
+  private long fromMillis = Long.MIN_VALUE;
+  private long untilMillis = Long.MAX_VALUE;
+  private boolean isCompound;
+
+  /**
+   * @throws TernException if it is an expression that cannot be understood
+   */
   public MessageSearch(String asked) {
-    text = asked.toLowerCase(Locale.ROOT);
-    isId = ID.matcher(text).matches();
-    Matcher comparison = COMPARISON.matcher(asked.strip());
-    boolean compares = comparison.matches();
-    name = compares ? comparison.group(1) : "";
-    path = STEP.matcher(name).results().map(step -> step.group()).toList();
-    String written = compares ? comparison.group(2) : "";
-    quoted = written.length() > 1 && written.startsWith("\"") && written.endsWith("\"");
-    value = quoted ? written.substring(1, written.length() - 1) : written;
-    number = NUMBER.matcher(written).matches() ? new BigDecimal(written) : null;
+    if (asked.length() > BrowseLimits.SEARCH_CHARACTERS) {
+      throw invalid(
+          "A search text may have at most " + BrowseLimits.SEARCH_CHARACTERS + " characters.");
+    }
+    List<String> conditions = conditions(asked.strip());
+    if (conditions.stream().anyMatch(MessageSearch::isExpression)) {
+      isCompound = conditions.size() > 1;
+      conditions.forEach(this::add);
+    } else {
+      texts.add(new TextCondition(asked.strip(), /* isLiteral= */ false));
+    }
+  }
+
+  private static List<String> conditions(String asked) {
+    List<String> conditions = new ArrayList<>();
+    int from = 0;
+    for (Matcher and = AND.matcher(masked(asked)); and.find(); from = and.end()) {
+      conditions.add(asked.substring(from, and.start()).strip());
+    }
+    conditions.add(asked.substring(from).strip());
+    return conditions;
+  }
+
+  /** A text of the same length, in which nothing within quotes looks like an operator. */
+  private static String masked(String text) {
+    return QUOTED.matcher(text).replaceAll(quoted -> "_".repeat(quoted.group().length()));
+  }
+
+  private static boolean isExpression(String condition) {
+    return isLiteral(condition)
+        || Stream.of(TIME, EQUALS, OPERATOR).anyMatch(form -> form.matcher(condition).matches());
+  }
+
+  private static boolean isLiteral(String condition) {
+    return condition.matches("'[^']+'");
+  }
+
+  private void add(String condition) {
+    Matcher time = TIME.matcher(condition);
+    Matcher equals = EQUALS.matcher(masked(condition));
+    if (isLiteral(condition)) {
+      isCompound = true;
+      texts.add(
+          new TextCondition(condition.substring(1, condition.length() - 1), /* isLiteral= */ true));
+    } else if (time.matches()) {
+      isCompound = true;
+      addTime(time.group(1), millis(time.group(2)));
+    } else if (condition.isEmpty()
+        || OPERATOR.matcher(condition).matches()
+        || condition.matches(".*\\s==?")
+        || isStray(equals.matches() ? equals.group(1) : masked(condition))) {
+      throw invalid(
+          "The search cannot be understood at \""
+              + condition
+              + "\". Write path = value, sent >= TIME or sent < TIME,"
+              + " and join conditions with \"and\". To search for such text itself, put it in single quotes.");
+    } else {
+      texts.add(new TextCondition(condition, /* isLiteral= */ false));
+    }
+  }
+
+  /** An equals sign alone is the end of Base64. */
+  private static boolean isStray(String value) {
+    return !value.equals("=") && STRAY.matcher(value).find();
+  }
+
+  private void addTime(String operator, long millis) {
+    if (operator.startsWith(">")) {
+      fromMillis = Math.max(fromMillis, operator.equals(">") ? millis + 1 : millis);
+    } else {
+      untilMillis = Math.min(untilMillis, operator.equals("<") ? millis - 1 : millis);
+    }
+  }
+
+  private static long millis(String time) {
+    try {
+      return OffsetDateTime.parse(time).toInstant().toEpochMilli();
+    } catch (DateTimeException | ArithmeticException _) {
+      throw invalid(
+          "\"" + time + "\" is no time. Write it with its zone, as 2026-03-01T14:00:00Z.");
+    }
+  }
+
+  private static TernException invalid(String why) {
+    return new TernException(ErrorCode.INVALID_PARAMETER_VALUE, why);
+  }
+
+  /** Whether it has more than one text or comparison, so that version 0.4.0 would misread it. */
+  public boolean isCompound() {
+    return isCompound;
   }
 
   /** The text in lower case, if it has the form of a message ID. */
-  public Optional<String> id() {
-    return isId ? Optional.of(text) : Optional.empty();
-  }
-
-  /** Whether the message is one that is looked for; its id and its group count only as a whole. */
-  public boolean finds(MessageContent message, String group) {
-    if (text.isEmpty()) {
-      return true;
-    }
-    String body = message.getBodyUtf8().toStringUtf8();
-    return isIn(body)
-        || text.equals(group.toLowerCase(Locale.ROOT))
-        || text.equals(new UUID(message.getIdHigh(), message.getIdLow()).toString())
-        || message.getAttributesList().stream().anyMatch(this::isInAttribute)
-        || (!path.isEmpty() && isInDocument(body, 0, 0));
-  }
-
-  private boolean isIn(String other) {
-    return other.toLowerCase(Locale.ROOT).contains(text);
-  }
-
-  private boolean isInAttribute(ContentAttribute attribute) {
-    return !attribute.hasBinary()
-        && (isIn(attribute.getText())
-            || (attribute.getName().equals(name) && attribute.getText().equals(value)));
-  }
-
-  private boolean isInDocument(String document, int step, int depth) {
-    String json = document.stripLeading();
-    if (!json.startsWith("{") && !json.startsWith("[")) {
-      return false;
-    }
-    try (JsonParser parser = JSON.createParser(json)) {
-      return isInValue(parser, parser.nextToken(), step, depth);
-    } catch (IOException noJson) {
-      return false;
-    }
+  public static Optional<String> id(String text) {
+    return Optional.of(text.strip().toLowerCase(Locale.ROOT)).filter(TextCondition::isId);
   }
 
   /**
-   * Reads to the end of the value unless it finds; {@code step} is how much of the path led here.
+   * Whether the message meets every condition; its ID and its group count only as a whole.
+   *
+   * @param hadId whether the message was published or redriven under that ID
    */
-  private boolean isInValue(JsonParser parser, JsonToken token, int step, int depth)
-      throws IOException {
-    boolean arrived = step == path.size();
-    if (depth > BrowseLimits.SEARCH_DEPTH || (arrived && token == JsonToken.START_OBJECT)) {
-      parser.skipChildren();
-      return false;
-    }
-    if (token.isStructStart()) {
-      return token == JsonToken.START_ARRAY
-          ? isInArray(parser, step, depth)
-          : isInObject(parser, step, depth);
-    }
-    String found = parser.getText();
-    if (token == JsonToken.VALUE_STRING) {
-      return arrived ? found.equals(value) : isInDocument(found, step, depth + 1);
-    }
-    return arrived && !quoted && (found.equals(value) || isSameNumber(found));
-  }
-
-  private boolean isSameNumber(String found) {
-    return number != null
-        && found.length() <= BrowseLimits.SEARCH_CHARACTERS
-        && NUMBER.matcher(found).matches()
-        && number.compareTo(new BigDecimal(found)) == 0;
-  }
-
-  private boolean isInObject(JsonParser parser, int step, int depth) throws IOException {
-    while (parser.nextToken() == JsonToken.FIELD_NAME) {
-      boolean named = parser.currentName().equals(path.get(step));
-      boolean published = depth == 0 && parser.currentName().equals(PUBLISHED);
-      JsonToken token = parser.nextToken();
-      if (!named && !(published && token == JsonToken.VALUE_STRING)) {
-        parser.skipChildren();
-      } else if (isInValue(parser, token, named ? step + 1 : step, depth + 1)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Any element will do, unless the path names one. */
-  private boolean isInArray(JsonParser parser, int step, int depth) throws IOException {
-    boolean named = step < path.size() && path.get(step).startsWith("[");
-    for (int place = 0; parser.nextToken() != JsonToken.END_ARRAY; place++) {
-      if (named && !path.get(step).equals("[" + place + "]")) {
-        parser.skipChildren();
-      } else if (isInValue(parser, parser.currentToken(), named ? step + 1 : step, depth + 1)) {
-        return true;
-      }
-    }
-    return false;
+  public boolean finds(
+      MessageContent message, String group, long sentMillis, Predicate<String> hadId) {
+    return sentMillis >= fromMillis
+        && sentMillis <= untilMillis
+        && texts.stream()
+            .allMatch(text -> text.finds(message, group) || text.id().filter(hadId).isPresent());
   }
 }

@@ -1,6 +1,7 @@
 package io.tern.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.tern.proto.content.ContentAttribute;
@@ -9,6 +10,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a search finds, and that no body makes it fail. */
 class MessageSearchTest {
@@ -16,6 +18,7 @@ class MessageSearchTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       textBlock =
           """
           TÉA                      | one téa                           | true
@@ -40,19 +43,61 @@ class MessageSearchTest {
           kind = urg               | nothing                           | false
           URG                      | nothing                           | true
           table-7                  | nothing                           | true
+          salt and pepper          | pepper and salt                   | false
+          it's tea and it's hot    | it's tea and it's hot             | true
+          <b>tea</b>               | a <b>tea</b>                      | true
+          a = 1 and b = 2          | {"a":1,"b":2}                     | true
+          a = 1 AND b = 2          | {"a":1,"b":3}                     | false
+          tea and a = 1            | {"a":1,"b":"green tea"}           | true
+          a = "x and y" and b = 2  | {"a":"x and y","b":2}             | true
+          a = 'x or y'             | {"a":"x or y"}                    | true
+          a = O'Neil               | {"a":"O'Neil"}                    | true
+          'a > b'                  | if a > b then                     | true
+          'a = 1'                  | {"a":1}                           | false
+          token=YWI=               | ?token=YWI=                       | true
+          YWJjZA==                 | key YWJjZA==                      | true
+          sent >= 1970-01-01T00:00:05Z      | tea                      | true
+          sent > 1970-01-01T00:00:05Z       | tea                      | false
+          sent < 1970-01-01T01:00:05+01:00  | tea                      | false
+          tea and sent <= 1970-01-01T00:00:05Z | tea                   | true
           """)
   void finds(String asked, String body, boolean found) {
-    assertThat(new MessageSearch(asked).finds(message(body), "table-7")).isEqualTo(found);
+    assertThat(isFound(asked, body)).isEqualTo(found);
   }
 
   @Test
   void aMessageIsFoundByItsId() {
-    assertThat(new MessageSearch(new UUID(0, 7).toString()).finds(message("tea"), "")).isTrue();
+    assertThat(isFound(" " + new UUID(0, 7), "tea")).isTrue();
   }
 
   @Test
   void aDeepBodyIsPassedBy() {
-    assertThat(new MessageSearch("a = 1").finds(message("[".repeat(500_000)), "")).isFalse();
+    assertThat(isFound("a = 1", "[".repeat(500_000))).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a = 1 or b = 2",
+        "a != 1",
+        "a > 1",
+        "a = 1 && b = 2",
+        "a = 1 and",
+        "and a = 1",
+        "a =",
+        "a = 1 b = 2",
+        "a = \"open",
+        "a = 1 and not b",
+        "a === 1",
+        "sent > yesterday",
+        "sent > 2027-01-01"
+      })
+  void anExpressionThatItDoesNotUnderstandIsRefused(String asked) {
+    assertThatThrownBy(() -> new MessageSearch(asked)).isInstanceOf(TernException.class);
+  }
+
+  private static boolean isFound(String asked, String body) {
+    return new MessageSearch(asked).finds(message(body), "table-7", 5_000, _ -> false);
   }
 
   private static MessageContent message(String body) {

@@ -18,7 +18,6 @@ import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireRequest;
 import io.tern.state.Arn;
 import io.tern.state.TopicName;
-import io.tern.state.limits.BrowseLimits;
 import io.tern.topics.envelope.SubscriptionArn;
 import io.tern.topics.filter.FilterPolicy;
 import io.tern.topics.filter.FilterScope;
@@ -171,14 +170,18 @@ public final class Fuzz {
   /** The first line is what is looked for, the rest a body. */
   private static void search(byte[] input) {
     String[] parts = (text(input) + "\n").split("\n", 2);
-    if (parts[0].length() <= BrowseLimits.SEARCH_CHARACTERS) {
+    try {
       var _ =
           new MessageSearch(parts[0])
               .finds(
                   MessageContent.newBuilder()
                       .setBodyUtf8(ByteString.copyFromUtf8(parts[1]))
                       .build(),
-                  "");
+                  "",
+                  0,
+                  _ -> false);
+    } catch (TernException _) {
+      // It is an expression that the search does not understand.
     }
   }
 

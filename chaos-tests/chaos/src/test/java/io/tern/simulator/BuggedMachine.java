@@ -165,7 +165,9 @@ record BuggedMachine(ReplicatedMachine real, PlantedBug bug, int replica)
                       s.delayMillis(),
                       s.retentionMillis() / 10,
                       s.fifo(),
-                      s.redrive());
+                      s.redrive(),
+                      s.isPaused(),
+                      s.backoff());
               yield new OutboxEntry(
                   entry.number(),
                   new Crossing.InstallQueue(install.queue(), install.version(), hasty));

@@ -50,7 +50,7 @@ final class Client {
     {"dead.fifo", "dead.fifo"}
   };
 
-  private static final String[] GROUPS = {"a", "b", "c"};
+  static final List<String> GROUPS = List.of("a", "b", "c");
 
   /** A queue as clients know it, or one part of a queue that is spread. */
   record Known(QueueId queue, PartitionId partition, String name, String deadLetters) {
@@ -177,7 +177,7 @@ final class Client {
             .orElse(1);
     MoveTarget target = random.nextBoolean() ? targetFor(known) : null;
     List<ChosenMessage> chosen =
-        (known.isFifo() ? Stream.of(GROUPS) : Stream.of(""))
+        (known.isFifo() ? GROUPS.stream() : Stream.of(""))
             .map(group -> new ChosenMessage(number, group, target))
             .toList();
     ask(known.partition(), new Command.TakeOut(known.queue(), chosen), Client::nothing);
@@ -246,7 +246,7 @@ final class Client {
     Bytes content = Bytes.of(Long.toString(number).getBytes(UTF_8));
     boolean once = random.nextInt(6) > 0;
     long key = once ? 100 + number : random.nextInt(4);
-    String group = GROUPS[random.nextInt(GROUPS.length)];
+    String group = GROUPS.get(random.nextInt(GROUPS.size()));
     String tenant = random.nextInt(3) == 0 ? group : "";
     Command send =
         known.isFifo()

@@ -48,6 +48,10 @@ final class EndChecks {
   }
 
   void run() {
+    for (int round = 0; round < QUIET_ROUNDS && !repairs().isEmpty(); round++) {
+      repairs().forEach(repair -> get(PartitionId.CATALOGUE).ask(repair, _ -> {}));
+      agenda.runUntil(agenda.nowMillis() + 1_000L * pace);
+    }
     for (int round = 0; round < QUIET_ROUNDS && !isQuiet(); round++) {
       agenda.runUntil(agenda.nowMillis() + 1_000L * pace);
     }
@@ -60,6 +64,10 @@ final class EndChecks {
     checkCounts();
     checkRows();
     drain();
+  }
+
+  private List<Command> repairs() {
+    return catalogue().image().queues().stream().flatMap(OnCall::repairs).toList();
   }
 
   void checkReplicas() {

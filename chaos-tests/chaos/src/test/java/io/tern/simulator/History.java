@@ -97,6 +97,8 @@ final class History implements Judge {
         String retention = queue.attributes().getOrDefault("MessageRetentionPeriod", "345600");
         for (int part = 0; part < queue.partitions().size(); part++) {
           defined.add(queue.part(part).queue());
+          // A queue that is kept for an undelete must lose nothing.
+          undefined.remove(queue.part(part).queue());
           retentions.put(queue.part(part).queue(), 1_000 * Long.parseLong(retention));
         }
       } else if (change instanceof Change.QueueUndefined c) {
@@ -155,6 +157,7 @@ final class History implements Judge {
       assertThat(repeats).as("a send taken for a repetition").isTrue();
       assertThat(first == null ? 0 : first.number()).isEqualTo(repeated.number());
     } else if (decision.reply() instanceof Reply.MessageAccepted accepted) {
+      assertThat(isKept(send.queue())).as("a deleted queue took a message").isFalse();
       assertThat(repeats).as("the same send stored twice within its window").isFalse();
       assertThat(defined).as("message taken for a queue nobody created").contains(send.queue());
       Tracked message =
@@ -176,6 +179,12 @@ final class History implements Judge {
     }
     Queue queue = queue(receive.queue());
     List<Delivery> deliveries = received.deliveries();
+    assertThat(isKept(receive.queue())).as("a deleted queue answered a receive").isFalse();
+    QueueSettings known = settings.get(receive.queue());
+    if (known != null && known.isPaused()) {
+      assertThat(decision.changes()).as("what a receive did to a paused queue").isEmpty();
+      return;
+    }
     Attempt attempt = queue.attempts.get(receive.attemptId());
     if (attempt != null && now - attempt.atMillis() < WINDOW_MILLIS) {
       assertThat(deliveries).as("the same attempt, other messages").isEqualTo(attempt.deliveries());
@@ -287,7 +296,10 @@ final class History implements Judge {
 
   /** A standard queue takes the newest receipt of a message, whatever has become of its part. */
   private void assertReceiptWorks(@Nullable Tracked message, int receiveCount, Reply reply) {
-    if (message != null && receiveCount == message.receipts && !isFifo(message.queue)) {
+    if (message != null
+        && receiveCount == message.receipts
+        && !isFifo(message.queue)
+        && !isKept(message.queue)) {
       assertThat(reply).as("a receipt has stopped working").isInstanceOf(Reply.Done.class);
     }
   }
@@ -331,6 +343,11 @@ final class History implements Judge {
 
   boolean isInstalled(QueueId queue) {
     return settings.containsKey(queue) && !removed.contains(queue);
+  }
+
+  private boolean isKept(QueueId queue) {
+    QueueSettings known = settings.get(queue);
+    return known != null && known.isDeleted();
   }
 
   boolean isFifo(QueueId queue) {

@@ -9,6 +9,8 @@ import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.QueuePart;
 import io.tern.state.crossing.MoveRoute;
 import io.tern.state.partition.PartitionMachine;
+import io.tern.state.queue.MoveFilter;
+import io.tern.state.queue.QueueView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -49,6 +51,12 @@ final class Mover {
     SimulatedReplica leader = partition.leader();
     if (leader != null && leader.up() instanceof PartitionMachine machine) {
       for (Change.MoveTaskChanged running : machine.runningMoveTasks()) {
+        MoveFilter filter = running.task().filter();
+        QueueView queue = machine.queue(running.queue());
+        if (filter != null && queue != null) {
+          partition.ask(OnCall.step(queue, running.task(), filter), _ -> {});
+          continue;
+        }
         List<MoveRoute> routes = routes();
         if (!routes.isEmpty()) {
           partition.ask(

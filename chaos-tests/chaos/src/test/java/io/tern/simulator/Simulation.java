@@ -58,6 +58,9 @@ final class Simulation {
     for (int i = 0; i < Operator.COUNT; i++) {
       new Operator(cluster, agenda, random, acknowledged, pace).start(seed);
     }
+    if (seed % OnCall.HISTORIES == 2) {
+      new OnCall(cluster, agenda, seed, acknowledged, pace).start();
+    }
     agenda.runUntil(TROUBLE_MILLIS * pace);
     cluster.heal();
     agenda.runUntil((TROUBLE_MILLIS + HEALING_MILLIS) * pace);

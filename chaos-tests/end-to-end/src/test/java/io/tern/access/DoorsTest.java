@@ -96,7 +96,7 @@ class DoorsTest {
   /** What another account has of its own, and so may ask for. */
   private static final Pattern OF_HIS_OWN =
       Pattern.compile(
-          "s[qn]s (?!.*(Url|Arn|Handle)=).*|console (?!GetClusterMap|ListDeniedRequests)\\w+ |console \\w+ (stream_name|phone_numbers): .*");
+          "s[qn]s (?!.*(Url|Arn|Handle)=).*|console (?!GetClusterMap|ListDeniedRequests|ListAuditEvents)\\w+ |console \\w+ (stream_name|phone_numbers|queue_name): .*");
 
   private final ClosedNode node;
   private final Visitor idle;

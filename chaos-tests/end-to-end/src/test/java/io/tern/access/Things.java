@@ -75,6 +75,11 @@ final class Things {
       case "queue-arn" ->
           call("sqs GetQueueAttributes QueueUrl={queue} AttributeName.1=QueueArn").get("Value");
       case "filled-queue" -> after("sqs SendMessage QueueUrl={queue} MessageBody=tea", "{queue}");
+      case "deleted-queue" -> after("sqs DeleteQueue QueueUrl={filled-queue}", "{name}");
+      case "dead-letter-queue" -> {
+        var _ = get("dead-letters");
+        yield get("queue");
+      }
       case "receipt" ->
           call("sqs ReceiveMessage QueueUrl={filled-queue} WaitTimeSeconds=20")
               .get("ReceiptHandle");
@@ -145,6 +150,16 @@ final class Things {
                           + node.web.url("/" + name),
                       "/{name}"))
               .text("Token");
+      case "web-subscription" ->
+          call("sns ConfirmSubscription TopicArn={topic} Token={token}").get("SubscriptionArn");
+      case "fifo-topic" ->
+          call("sns CreateTopic Name={name}.fifo Attributes.entry.1.key=FifoTopic Attributes.entry.1.value=true"
+                  + " Attributes.entry.2.key=ArchivePolicy Attributes.entry.2.value={\"MessageRetentionPeriod\":1}")
+              .get("TopicArn");
+      case "archive" ->
+          after(
+              "sns Publish TopicArn={fifo-topic} Message=tea MessageGroupId=g MessageDeduplicationId=1",
+              "{fifo-topic}");
       case "application" ->
           call("sns CreatePlatformApplication Name={name} Platform=GCM"
                   + " Attributes.entry.1.key=PlatformCredential Attributes.entry.1.value=x")

@@ -40,6 +40,7 @@ class MonitoringTest {
           "TernDeadLetterQueueMissing",
           "TernRedriveFailed",
           "TernMovesWaiting",
+          "TernQueuePaused",
           "TernCertificateEnds",
           "TernMasterKeyUnusable",
           "TernBackupOverdue",

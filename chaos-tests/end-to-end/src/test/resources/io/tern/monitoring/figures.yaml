@@ -499,3 +499,11 @@ tests:
       - expr: count(ALERTS{alertstate="firing",queue="orders"})
         eval_time: 6m
         exp_samples: [{labels: "{}", value: 12}]
+  - interval: 1m
+    input_series:
+      - series: tern_queue_condition{job="tern",instance="n1",condition="TernQueuePaused",account="000000000000",queue="orders"}
+        values: 1x70
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing",alertname="TernQueuePaused"})
+        eval_time: 61m
+        exp_samples: [{labels: "{}", value: 1}]

@@ -9,6 +9,7 @@ import io.tern.proto.log.SetQueueAttributes;
 import io.tern.proto.log.TagQueue;
 import io.tern.proto.log.UntagQueue;
 import io.tern.state.Command;
+import io.tern.state.ControlCommand;
 import io.tern.state.LayoutCommand;
 import io.tern.state.MembershipCommand;
 import io.tern.state.QueueId;
@@ -22,6 +23,7 @@ final class CatalogueCommandCodec {
     switch (command) {
       case MembershipCommand ofNodes -> MembershipCodec.put(ofNodes, words);
       case LayoutCommand ofLayout -> LayoutCodec.put(ofLayout, words);
+      case ControlCommand control -> ControlCodec.put(control, words);
       case TopicDefinitionCommand ofTopic -> TopicDefinitionCodec.put(ofTopic, words);
       case Command.CreateQueue create ->
           words.setCreateQueue(

@@ -65,6 +65,7 @@ final class CommandProtoCodec {
       case ADVANCE_REPLAY -> TopicCommandCodec.advance(Known.all(words.getAdvanceReplay()));
       case ADVANCE_BROADCAST -> TopicCommandCodec.broadcast(Known.all(words.getAdvanceBroadcast()));
       case INSPECT_TOPIC -> TopicCommandCodec.inspect(Known.all(words.getInspectTopic()));
+      case DELETE_ARCHIVED -> TopicCommandCodec.delete(Known.all(words.getDeleteArchived()));
       case CREATE_QUEUE -> CatalogueCommandCodec.create(Known.all(words.getCreateQueue()));
       case DELETE_QUEUE -> CatalogueCommandCodec.delete(Known.all(words.getDeleteQueue()));
       case SET_QUEUE_ATTRIBUTES ->
@@ -76,6 +77,10 @@ final class CommandProtoCodec {
       case MOVE_QUEUE -> LayoutCodec.move(Known.all(words.getMoveQueue()));
       case PIN_QUEUE -> LayoutCodec.pin(Known.all(words.getPinQueue()));
       case REPORT_PART -> LayoutCodec.report(Known.all(words.getReportPart()));
+      case PAUSE_QUEUE -> ControlCodec.pause(Known.all(words.getPauseQueue()));
+      case DELETE_AND_KEEP -> ControlCodec.keep(Known.all(words.getDeleteAndKeep()));
+      case UNDELETE_QUEUE -> ControlCodec.undelete(Known.all(words.getUndeleteQueue()));
+      case ERASE_QUEUE -> ControlCodec.erase(Known.all(words.getEraseQueue()));
       case CREATE_TOPIC -> TopicDefinitionCodec.create(Known.all(words.getCreateTopic()));
       case DELETE_TOPIC -> TopicDefinitionCodec.delete(Known.all(words.getDeleteTopic()));
       case REPLACE_TOPIC -> TopicDefinitionCodec.replace(Known.all(words.getReplaceTopic()));

@@ -8,6 +8,7 @@ import io.tern.state.Bytes;
 import io.tern.state.Delivery;
 import io.tern.state.QueueName;
 import io.tern.state.limits.QueueSettings;
+import io.tern.state.limits.RetryBackoff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,15 @@ public final class CommonCodec {
             .setVisibilityMillis(settings.visibilityMillis())
             .setDelayMillis(settings.delayMillis())
             .setRetentionMillis(settings.retentionMillis())
-            .setFifo(settings.fifo());
+            .setFifo(settings.fifo())
+            .setPaused(settings.isPaused());
+    RetryBackoff backoff = settings.backoff();
+    if (backoff != null) {
+      words
+          .getBackoffBuilder()
+          .setFirstMillis(backoff.firstMillis())
+          .setCeilingMillis(backoff.ceilingMillis());
+    }
     QueueSettings.Redrive redrive = settings.redrive();
     if (redrive != null) {
       words.setRedrive(
@@ -87,7 +96,13 @@ public final class CommonCodec {
         settings.getDelayMillis(),
         settings.getRetentionMillis(),
         settings.getFifo(),
-        redrive(settings));
+        redrive(settings),
+        settings.getPaused(),
+        settings.hasBackoff()
+            ? new RetryBackoff(
+                Known.all(settings.getBackoff()).getFirstMillis(),
+                settings.getBackoff().getCeilingMillis())
+            : null);
   }
 
   private static QueueSettings.@Nullable Redrive redrive(io.tern.proto.log.QueueSettings settings) {

@@ -8,10 +8,11 @@ import io.tern.state.QueueId;
 import io.tern.state.QueueName;
 import io.tern.state.crossing.MoveReason;
 import io.tern.state.crossing.MoveRoute;
+import io.tern.state.queue.MoveFilter;
 import io.tern.state.queue.MoveTask;
 
 /** What tells of messages that move between queues, to and from Protobuf. Used by the codecs. */
-final class MoveCodec {
+public final class MoveCodec {
 
   static io.tern.proto.log.MoveTarget target(MoveTarget target) {
     return io.tern.proto.log.MoveTarget.newBuilder()
@@ -78,6 +79,9 @@ final class MoveCodec {
     if (task.destination() != null) {
       words.setDestination(target(task.destination()));
     }
+    if (task.filter() != null) {
+      words.setFilter(filter(task.filter()));
+    }
     return words.build();
   }
 
@@ -91,7 +95,31 @@ final class MoveCodec {
         words.getToMove(),
         words.getLastNumber(),
         words.getStartedMillis(),
-        words.getFailureReason());
+        words.getFailureReason(),
+        words.hasFilter() ? filter(words.getFilter()) : null);
+  }
+
+  public static io.tern.proto.log.MoveFilter filter(MoveFilter filter) {
+    return io.tern.proto.log.MoveFilter.newBuilder()
+        .setSearch(CommonCodec.bytes(filter.search()))
+        .setDeletes(filter.deletes())
+        .setTakesInFlight(filter.takesInFlight())
+        .setRecordsSource(filter.recordsSource())
+        .setCursor(filter.cursor())
+        .setLookedAt(filter.lookedAt())
+        .setSkipped(filter.skipped())
+        .build();
+  }
+
+  public static MoveFilter filter(io.tern.proto.log.MoveFilter words) {
+    return new MoveFilter(
+        CommonCodec.bytes(Known.all(words).getSearch()),
+        words.getDeletes(),
+        words.getTakesInFlight(),
+        words.getRecordsSource(),
+        words.getCursor(),
+        words.getLookedAt(),
+        words.getSkipped());
   }
 
   private static MoveStatus status(MoveTask.Status status) {

@@ -93,6 +93,9 @@ final class PartitionCommandCodec {
     if (start.destination() != null) {
       words.setDestination(MoveCodec.target(start.destination()));
     }
+    if (start.filter() != null) {
+      words.setFilter(MoveCodec.filter(start.filter()));
+    }
     return words.build();
   }
 
@@ -148,7 +151,8 @@ final class PartitionCommandCodec {
         new QueueId(words.getQueue()),
         words.getTaskId(),
         words.hasDestination() ? MoveCodec.target(words.getDestination()) : null,
-        words.getPerSecond());
+        words.getPerSecond(),
+        words.hasFilter() ? MoveCodec.filter(words.getFilter()) : null);
   }
 
   static Command step(AdvanceMoveTask words) {

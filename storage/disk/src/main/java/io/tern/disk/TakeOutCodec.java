@@ -7,6 +7,8 @@ import io.tern.state.ChosenMessage.Fate;
 import io.tern.state.Command;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
+import io.tern.state.queue.MoveFilter;
+import java.util.List;
 
 /** Chosen messages and their fates, to and from Protobuf. Used by the codecs. */
 final class TakeOutCodec {
@@ -24,6 +26,17 @@ final class TakeOutCodec {
         chosen.setTarget(MoveCodec.target(message.target()));
       }
     }
+    MoveFilter.Step step = command.step();
+    if (step != null) {
+      words
+          .getStepBuilder()
+          .setTaskId(step.taskId())
+          .setAfter(step.after())
+          .setUpTo(step.upTo())
+          .setLookedAt(step.lookedAt())
+          .addAllWithoutDestination(step.withoutDestination())
+          .setFailure(step.failure());
+    }
     return words.build();
   }
 
@@ -38,7 +51,18 @@ final class TakeOutCodec {
         new QueueId(words.getQueue()),
         words.getMessagesList().stream().map(TakeOutCodec::chosen).toList(),
         words.getTakesInFlight(),
-        words.getRecordsSource());
+        words.getRecordsSource(),
+        words.hasStep() ? step(Known.all(words.getStep())) : null);
+  }
+
+  private static MoveFilter.Step step(TakeOut.Step words) {
+    return new MoveFilter.Step(
+        words.getTaskId(),
+        words.getAfter(),
+        words.getUpTo(),
+        words.getLookedAt(),
+        List.copyOf(words.getWithoutDestinationList()),
+        words.getFailure());
   }
 
   static Reply reply(TakenOut words) {

@@ -2,6 +2,7 @@ package io.tern.disk;
 
 import io.tern.proto.log.AdvanceBroadcast;
 import io.tern.proto.log.AdvanceReplay;
+import io.tern.proto.log.DeleteArchived;
 import io.tern.proto.log.GiveUpMessage;
 import io.tern.proto.log.InspectTopic;
 import io.tern.proto.log.LoggedCommand;
@@ -26,6 +27,11 @@ final class TopicCommandCodec {
       case TopicCommand.GiveUpMessage giveUp -> words.setGiveUpMessage(words(giveUp));
       case TopicCommand.AdvanceReplay advance -> words.setAdvanceReplay(words(advance));
       case TopicCommand.AdvanceBroadcast advance -> words.setAdvanceBroadcast(words(advance));
+      case TopicCommand.DeleteArchived delete ->
+          words
+              .getDeleteArchivedBuilder()
+              .setTopic(delete.topic().number())
+              .setNumber(delete.number());
       case TopicCommand.InspectTopic inspect ->
           words.setInspectTopic(InspectTopic.newBuilder().setTopic(inspect.topic().number()));
     }
@@ -138,6 +144,10 @@ final class TopicCommandCodec {
         words.getUpTo(),
         messages,
         words.getEnded());
+  }
+
+  static Command delete(DeleteArchived words) {
+    return new TopicCommand.DeleteArchived(new TopicId(words.getTopic()), words.getNumber());
   }
 
   static Command inspect(InspectTopic words) {

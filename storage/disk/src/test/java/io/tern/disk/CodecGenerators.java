@@ -14,6 +14,7 @@ import io.tern.state.Arrival;
 import io.tern.state.Bytes;
 import io.tern.state.ChosenMessage;
 import io.tern.state.Command;
+import io.tern.state.ControlCommand;
 import io.tern.state.Delivery;
 import io.tern.state.EntryTime;
 import io.tern.state.LayoutCommand;
@@ -30,7 +31,9 @@ import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.ServiceCrossing;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.QueueSettings;
+import io.tern.state.limits.RetryBackoff;
 import io.tern.state.queue.Deduplication;
+import io.tern.state.queue.MoveFilter;
 import io.tern.state.queue.MoveTask;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +81,29 @@ final class CodecGenerators {
               in.drawOrNull(
                   generator(
                       part -> new QueueSettings.Redrive(part.draw(TARGETS), part.draw(INTEGERS))),
-                  0.5));
+                  0.5),
+              in.draw(BOOLEANS),
+              in.drawOrNull(
+                  generator(part -> new RetryBackoff(part.draw(LONGS), part.draw(LONGS))), 0.5));
+  private static final Generator<MoveFilter> FILTERS =
+      in ->
+          new MoveFilter(
+              in.draw(BYTES),
+              in.draw(BOOLEANS),
+              in.draw(BOOLEANS),
+              in.draw(BOOLEANS),
+              in.draw(LONGS),
+              in.draw(LONGS),
+              in.draw(LONGS));
+  private static final Generator<MoveFilter.Step> STEPS =
+      in ->
+          new MoveFilter.Step(
+              in.draw(TEXTS),
+              in.draw(LONGS),
+              in.draw(LONGS),
+              in.draw(LONGS),
+              in.draw(LONGS.list(5)),
+              in.draw(TEXTS));
   static final Generator<MessageId> IDS = in -> new MessageId(in.draw(LONGS), in.draw(LONGS));
   static final Generator<Deduplication> DEDUPLICATIONS =
       in -> new Deduplication(in.draw(LONGS), in.draw(LONGS), in.draw(IDS));
@@ -113,7 +138,8 @@ final class CodecGenerators {
                 in.draw(LONGS),
                 in.draw(LONGS),
                 in.draw(LONGS),
-                "");
+                "",
+                in.drawOrNull(FILTERS, 0.5));
     return in -> in.draw(running).ended(in.draw(anyOf(MoveTask.Status.values())), in.draw(TEXTS));
   }
 
@@ -170,7 +196,11 @@ final class CodecGenerators {
         generator(in -> new Command.PurgeQueue(in.draw(QUEUES), in.draw(LONGS))),
         generator(in ->
             new Command.StartMoveTask(
-                in.draw(QUEUES), in.draw(TEXTS), in.drawOrNull(TARGETS, 0.5), in.draw(INTEGERS))),
+                in.draw(QUEUES),
+                in.draw(TEXTS),
+                in.drawOrNull(TARGETS, 0.5),
+                in.draw(INTEGERS),
+                in.drawOrNull(FILTERS, 0.5))),
         generator(in ->
             new Command.AdvanceMoveTask(
                 in.draw(QUEUES), in.draw(TEXTS), in.draw(INTEGERS), in.draw(ROUTES.list(5)))),
@@ -184,7 +214,12 @@ final class CodecGenerators {
                                 part.draw(LONGS), part.draw(TEXTS), part.drawOrNull(TARGETS, 0.5)))
                         .list(5)),
                 in.draw(BOOLEANS),
-                in.draw(BOOLEANS))),
+                in.draw(BOOLEANS),
+                in.drawOrNull(STEPS, 0.5))),
+        generator(in -> new ControlCommand.PauseQueue(in.draw(QUEUES), in.draw(LONGS))),
+        generator(in -> new ControlCommand.DeleteAndKeep(in.draw(QUEUES), in.draw(LONGS))),
+        generator(in -> new ControlCommand.UndeleteQueue(in.draw(QUEUES), in.draw(TEXTS))),
+        QUEUES.map(ControlCommand.EraseQueue::new),
         generator(in ->
             new Command.CreateQueue(
                 in.draw(NAMES), in.draw(PAIRS), in.draw(PAIRS), in.draw(LONGS))),

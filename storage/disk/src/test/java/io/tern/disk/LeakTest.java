@@ -41,8 +41,8 @@ class LeakTest {
   /** An empty queue keeps its consumers' time and the source of its last dead letter. */
   private static final long EMPTIED_QUEUE_BYTES = 128;
 
-  /** Ten move tasks of two queues, the outbox and the inbox. */
-  private static final long EMPTIED_PARTITION_BYTES = 6_000;
+  /** Ten move tasks of five queues, the outbox and the inbox. */
+  private static final long EMPTIED_PARTITION_BYTES = 15_000;
 
   /** Signing keys are never deleted, and hash tables keep their size. */
   private static final long EMPTIED_CATALOGUE_BYTES = 10_000;
@@ -82,7 +82,7 @@ class LeakTest {
    * @param note the command of a service for each entry
    */
   private void checkPartition(long seed, IntFunction<String> note) {
-    RandomEntries entries = new RandomEntries(seed, FAMILIES, 7_200_000);
+    RandomEntries entries = new RandomEntries(seed, FAMILIES, 7_200_000).withControls(seed);
     PartitionStore store = open();
     PartitionMachine machine =
         PartitionMachine.of(
@@ -114,7 +114,7 @@ class LeakTest {
   }
 
   private void checkCatalogue(long seed) {
-    RandomEntries entries = new RandomEntries(seed, 1, 0);
+    RandomEntries entries = new RandomEntries(seed, 1, 0).withControls(seed);
     PartitionStore store = open();
     CatalogueMachine machine = CatalogueMachine.of(CatalogueMachine.empty().image(), store.index());
     Replica replica = new Replica(machine, store, entries);
@@ -128,6 +128,9 @@ class LeakTest {
     all.topics().forEach(each -> replica.run(new TopicDefinitionCommand.DeleteTopic(each.topic())));
     all.resources()
         .forEach(each -> replica.run(new TopicDefinitionCommand.RemoveResource(each.key())));
+    // The queues that are kept for an undelete go by themselves.
+    entries.queueMillis++;
+    replica.passADay();
     machine
         .waitingDestinations()
         .forEach(each -> replica.run(new Command.SettleOutbox(each, Long.MAX_VALUE)));

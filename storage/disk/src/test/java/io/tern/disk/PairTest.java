@@ -15,9 +15,11 @@ import io.tern.state.PartitionImage;
 import io.tern.state.RecipientChange;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
+import io.tern.state.catalogue.DeletedQueue;
 import io.tern.state.catalogue.PartState;
 import io.tern.state.index.IndexCache;
 import io.tern.state.partition.PartitionMachine;
+import io.tern.state.queue.QueueImage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,7 +66,7 @@ class PairTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {5, 6})
+  @ValueSource(longs = {4, 6})
   void theCatalogue(long seed) {
     Entry initialize =
         new Entry(
@@ -92,6 +94,29 @@ class PairTest {
     assertThat(catalogue.image().queues())
         .flatMap(queue -> queue.layout().states())
         .contains(PartState.values());
+  }
+
+  @Test
+  void aDataPartitionUnderControls() {
+    RandomEntries entries = new RandomEntries(3, 1, 600_000).withControls(3);
+    PartitionMachine machine = PartitionMachine.empty();
+
+    run(entries, machine, entries.installs(FeatureLevel.newest()));
+
+    assertThat(machine.image().queues())
+        .flatMap(QueueImage::tasks)
+        .anyMatch(task -> task.filter() != null);
+  }
+
+  @Test
+  void aCatalogueUnderControls() {
+    CatalogueMachine catalogue = CatalogueMachine.empty();
+
+    run(new RandomEntries(3, 1, 60_000).withControls(3), catalogue, RandomEntries.founding());
+
+    assertThat(catalogue.image().queues())
+        .anyMatch(DeletedQueue::isDeleted)
+        .anyMatch(queue -> queue.pausedUntilMillis() > 0);
   }
 
   private void run(RandomEntries entries, ReplicatedMachine machine, Entry first) {

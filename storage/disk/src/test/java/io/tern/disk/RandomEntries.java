@@ -27,17 +27,19 @@ import io.tern.state.crossing.MoveRoute;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.crossing.TopicCrossing;
 import io.tern.state.limits.QueueSettings;
+import io.tern.state.limits.RetryBackoff;
 import io.tern.state.partition.PartitionMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Seeded entries with every type of command but those of services, for a data partition or the
- * catalogue. Queues come in families of five, numbered from 1, 11, 21 and so on. Only the first
- * family subscribes to topics, has move tasks, and is purged or deleted.
+ * Seeded entries with every type of command but those of services and {@link RandomControls}, for a
+ * data partition or the catalogue. Queues come in families of five, numbered from 1, 11, 21 and so
+ * on. Only the first family subscribes to topics, has move tasks, and is purged or deleted.
  */
 final class RandomEntries {
   private static final int QUEUES = 5;
@@ -51,6 +53,7 @@ final class RandomEntries {
   long queueMillis = 1;
   private long taken;
   private long carried;
+  private @Nullable RandomControls controls;
 
   private record Received(QueueId queue, Delivery delivery) {}
 
@@ -58,6 +61,28 @@ final class RandomEntries {
     this.random = new Random(seed);
     this.families = families;
     this.retentionMillis = retentionMillis;
+  }
+
+  /** From now on, each entry begins with one of the commands of whoever is on call. */
+  RandomEntries withControls(long seed) {
+    controls = new RandomControls(new Random(seed), this);
+    return this;
+  }
+
+  /** The queue's usual settings, with these changes. */
+  Command install(QueueId queue, String prefix, boolean isPaused, @Nullable RetryBackoff backoff) {
+    QueueSettings usual = settings(queue.number());
+    QueueSettings changed =
+        new QueueSettings(
+            new QueueName("1", prefix + usual.name().name()),
+            usual.visibilityMillis(),
+            0,
+            retentionMillis,
+            usual.fifo(),
+            usual.redrive(),
+            isPaused,
+            backoff);
+    return fromCatalogue(new Crossing.InstallQueue(queue, taken, changed));
   }
 
   List<QueueId> queues() {
@@ -112,7 +137,7 @@ final class RandomEntries {
     return new QueueName("1", "q" + queue);
   }
 
-  private static MoveTarget target(long queue) {
+  static MoveTarget target(long queue) {
     return new MoveTarget(new QueueId(queue), SELF, name(queue));
   }
 
@@ -132,6 +157,9 @@ final class RandomEntries {
     // Now and then long enough for a FIFO queue to forget what was sent.
     queueMillis += random.nextInt(60) == 0 ? 400_000 : random.nextInt(2_500);
     List<Command> commands = new ArrayList<>();
+    if (controls != null) {
+      commands.add(controls.next(machine, store));
+    }
     for (int i = random.nextInt(12 * families); i >= 0; i--) {
       commands.add(
           switch (machine) {

@@ -145,6 +145,7 @@ final class TopicGenerators {
                             false,
                             in.draw(LONGS),
                             Bytes.of(new byte[] {8, 1})))))),
+        generator(in -> new TopicCommand.DeleteArchived(in.draw(TOPICS), in.draw(LONGS))),
         TOPICS.map(TopicCommand.InspectTopic::new));
   }
 

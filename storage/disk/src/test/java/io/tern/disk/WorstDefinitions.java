@@ -2,6 +2,7 @@ package io.tern.disk;
 
 import io.tern.state.Change;
 import io.tern.state.Command;
+import io.tern.state.ControlCommand;
 import io.tern.state.EntryTime;
 import io.tern.state.FeatureLevel;
 import io.tern.state.LayoutCommand;
@@ -51,6 +52,9 @@ final class WorstDefinitions {
       replica.run(subscribe(i));
     }
     replica.machine().evolve(new Change.LogicAdvanced(FeatureLevel.newest()));
+    for (int i = 0; i < EACH; i += 2) {
+      replica.run(new ControlCommand.DeleteAndKeep(queue(i), 1));
+    }
     return replica;
   }
 
@@ -69,6 +73,10 @@ final class WorstDefinitions {
                 i -> new LayoutCommand.MoveQueue(queue(i), List.of(new PartitionId(1)), "", true),
                 i -> new LayoutCommand.PinQueue(queue(i), i / EACH % 2 == 0),
                 i -> new LayoutCommand.ReportPart(queue(i), true),
+                i -> new ControlCommand.PauseQueue(queue(i), 1 + i),
+                i -> new ControlCommand.DeleteAndKeep(queue(i), 1),
+                i -> new ControlCommand.UndeleteQueue(queue(i), "back" + i),
+                i -> new ControlCommand.EraseQueue(queue(i)),
                 i -> createTopic(1 + i),
                 _ -> new TopicDefinitionCommand.DeleteTopic(TOPIC),
                 i ->

@@ -86,6 +86,7 @@ final class WorstMessages {
     for (int i = 0; i < MESSAGES; i++) {
       replica.run(publish(LARGEST, QUEUES));
     }
+    replica.run(publish(LARGEST, 0));
     for (int i = 0; i < QUEUES; i++) {
       replica.run(new Command.ReceiveMessages(queue(i), MESSAGES, 0, ""));
       replica.run(new Command.StartMoveTask(queue(i), "task", FAILED, 0));
@@ -132,6 +133,7 @@ final class WorstMessages {
                     new TopicCommand.Successor(
                         queue(i), 0, TopicSamples.notification(TOPIC, number(i))))),
         _ -> new TopicCommand.InspectTopic(TOPIC),
+        _ -> new TopicCommand.DeleteArchived(TOPIC, MESSAGES + 1),
         i -> delivery(i, LARGEST, QUEUES),
         i -> delivery(i, TopicSamples.content("x"), Limits.TOPIC_SUBSCRIPTIONS),
         i -> new Command.SettleOutbox(OTHER, i),

@@ -8,6 +8,7 @@ import io.tern.state.crossing.TopicCrossing;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.limits.TopicSettings;
 import io.tern.state.queue.Deduplication;
+import io.tern.state.queue.MoveFilter;
 import io.tern.state.queue.MoveTask;
 import io.tern.state.topic.Notification;
 import io.tern.state.topic.Replay;
@@ -248,6 +249,12 @@ public final class ChangeHash {
     if (task.destination() != null) {
       target(task.destination());
     }
+    MoveFilter filter = task.filter();
+    if (filter != null) {
+      bytes(filter.search());
+      mix(filter.deletes() ? 1 : 0, filter.takesInFlight() ? 1 : 0, filter.recordsSource() ? 1 : 0);
+      mix(filter.cursor(), filter.lookedAt(), filter.skipped());
+    }
   }
 
   private void target(MoveTarget target) {
@@ -278,6 +285,12 @@ public final class ChangeHash {
     if (settings.redrive() != null) {
       mix(settings.redrive().maxReceiveCount());
       target(settings.redrive().target());
+    }
+    if (settings.isPaused()) {
+      mix(1);
+    }
+    if (settings.backoff() != null) {
+      mix(settings.backoff().firstMillis(), settings.backoff().ceilingMillis());
     }
   }
 

@@ -3,6 +3,7 @@ package io.tern.state;
 import io.tern.state.crossing.MoveRoute;
 import io.tern.state.crossing.OutboxEntry;
 import io.tern.state.queue.Deduplication;
+import io.tern.state.queue.MoveFilter;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ public sealed interface Command {
           ReplacePolicy,
           InitializeCluster,
           LayoutCommand,
+          ControlCommand,
           MembershipCommand,
           TopicDefinitionCommand {}
 
@@ -98,10 +100,20 @@ public sealed interface Command {
    *
    * @param destination where all of them go, or null for each to where it came from
    * @param perSecond how many messages a second, 0 when the server decides
+   * @param filter null to move all. To be set only from {@link FeatureLevel#QUEUE_CONTROLS}
    */
   record StartMoveTask(
-      QueueId queue, String taskId, @Nullable MoveTarget destination, int perSecond)
-      implements QueueCommand {}
+      QueueId queue,
+      String taskId,
+      @Nullable MoveTarget destination,
+      int perSecond,
+      @Nullable MoveFilter filter)
+      implements QueueCommand {
+    public StartMoveTask(
+        QueueId queue, String taskId, @Nullable MoveTarget destination, int perSecond) {
+      this(queue, taskId, destination, perSecond, null);
+    }
+  }
 
   /**
    * Moves the next messages of a running task.
@@ -123,10 +135,20 @@ public sealed interface Command {
    * @param takesInFlight whether messages that consumers hold leave too
    * @param recordsSource whether the destination is a dead-letter queue, where the messages must
    *     know which queue they came from
+   * @param step null unless a task with a filter has chosen the messages
    */
   record TakeOut(
-      QueueId queue, List<ChosenMessage> messages, boolean takesInFlight, boolean recordsSource)
+      QueueId queue,
+      List<ChosenMessage> messages,
+      boolean takesInFlight,
+      boolean recordsSource,
+      MoveFilter.@Nullable Step step)
       implements QueueCommand {
+    public TakeOut(
+        QueueId queue, List<ChosenMessage> messages, boolean takesInFlight, boolean recordsSource) {
+      this(queue, messages, takesInFlight, recordsSource, null);
+    }
+
     public TakeOut(QueueId queue, List<ChosenMessage> messages) {
       this(queue, messages, false, false);
     }

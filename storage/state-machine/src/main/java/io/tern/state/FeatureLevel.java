@@ -106,7 +106,12 @@ public enum FeatureLevel {
   MOVING_QUEUES(
       36,
       "2027-01-08",
-      "New queues and topics share few partitions, and standard queues move between partitions.");
+      "New queues and topics share few partitions, and standard queues move between partitions."),
+  QUEUE_CONTROLS(
+      37,
+      "2027-01-10",
+      "Queues can be paused, back off and be undeleted, move tasks can have a filter, archived messages can be deleted,"
+          + " and the cluster keeps an audit trail.");
 
   /**
    * The level of the previous release. A leader raises a lower one before it does anything else, so

@@ -15,7 +15,7 @@ public final class FullDisk {
       case Command.PurgeQueue _, Command.StartMoveTask _, Command.CancelMoveTask _ -> false;
       // It records deliveries that have been made, which a refusal would repeat.
       case TopicCommand.AdvanceBroadcast _ -> false;
-      case TopicCommand.InspectTopic _ -> false;
+      case TopicCommand.InspectTopic _, TopicCommand.DeleteArchived _ -> false;
       // Admission control and the leader tasks decide about these.
       case Command.ServiceCommand _, Command.CatalogueCommand _, Command.CommonCommand _ -> false;
     };

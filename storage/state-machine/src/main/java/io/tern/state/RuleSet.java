@@ -2,6 +2,7 @@ package io.tern.state;
 
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.IndexLimits;
+import io.tern.state.limits.RetryBackoff;
 import java.util.Optional;
 
 /**
@@ -23,6 +24,7 @@ public record RuleSet(int level) {
           case MembershipCommand.AddPartitions _, MembershipCommand.RecordPlacement _ ->
               Optional.of(FeatureLevel.MOVING_REPLICAS);
           case LayoutCommand _ -> Optional.of(FeatureLevel.MOVING_QUEUES);
+          case ControlCommand _ -> Optional.of(FeatureLevel.QUEUE_CONTROLS);
           case TopicDefinitionCommand.SealSecret _ -> Optional.of(FeatureLevel.ACCESS);
           case TopicDefinitionCommand.ChangeResources _ -> Optional.of(FeatureLevel.IAM);
           case TopicDefinitionCommand.PutResource put -> levelOf(put.key().kind());
@@ -165,6 +167,11 @@ public record RuleSet(int level) {
    */
   public boolean packsQueues() {
     return has(FeatureLevel.MOVING_QUEUES);
+  }
+
+  /** Whether the tag of {@link RetryBackoff} has an effect. */
+  public boolean backsOffRetries() {
+    return has(FeatureLevel.QUEUE_CONTROLS);
   }
 
   public boolean recordsQueueRegions() {

@@ -65,6 +65,12 @@ public sealed interface TopicCommand extends Command.PartitionCommand {
   /** A notification that {@link AdvanceBroadcast} stores. It refers to the same body. */
   record Successor(QueueId queue, long delayMillis, Notification notification) {}
 
+  /**
+   * Deletes a message from a topic's archive, unless a queue or an outbox still needs it. To be
+   * proposed only when the catalogue has reached {@link FeatureLevel#QUEUE_CONTROLS}.
+   */
+  record DeleteArchived(TopicId topic, long number) implements TopicCommand {}
+
   /** Asks how a topic's archive and replays stand. */
   record InspectTopic(TopicId topic) implements TopicCommand {}
 

@@ -23,6 +23,7 @@ final class BatchRedrive {
   private final Session session;
   private final String url;
   private final String to;
+  private final String search;
   private final int perSecond;
   private final Map<String, Long> skipped = new TreeMap<>();
   private long moved;
@@ -30,9 +31,11 @@ final class BatchRedrive {
 
   /**
    * @param to "source", or the URL of a queue
+   * @param search empty for all messages
    * @param perSecond 0 for no limit
    */
-  BatchRedrive(Session session, String url, String to, int perSecond) {
+  BatchRedrive(Session session, String url, String to, String search, int perSecond) {
+    this.search = search;
     this.session = session;
     this.url = url;
     this.to = to;
@@ -66,7 +69,11 @@ final class BatchRedrive {
     int batch =
         perSecond == 0 ? CommandLimits.PEEK_PAGE : Math.min(perSecond, CommandLimits.PEEK_PAGE);
     BrowseMessagesRequest.Builder look =
-        BrowseMessagesRequest.newBuilder().setQueueUrl(url).setPart(part).setPreviewBytes(1);
+        BrowseMessagesRequest.newBuilder()
+            .setQueueUrl(url)
+            .setPart(part)
+            .setContains(search)
+            .setPreviewBytes(1);
     BrowseMessagesResult page =
         session.console().browseMessages(look.setMaxMessages(batch).build());
     long left = page.getTotal();

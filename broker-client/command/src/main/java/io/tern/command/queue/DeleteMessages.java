@@ -10,10 +10,13 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "delete-messages",
     description = {
-      "Deletes individual messages, by the numbers that tern queue search shows.",
+      "Deletes individual messages, by the numbers that tern queue search shows, or all that match a search.",
       "You cannot undo this. If a message is skipped, the exit code is 1."
     },
-    footer = "  tern queue delete-messages failed 4")
+    footer = {
+      "  tern queue delete-messages failed 4",
+      "  tern queue delete-messages failed --where 'customer.id = 17' --dry-run"
+    })
 public final class DeleteMessages implements Callable<Integer> {
   private final Console console;
 
@@ -27,6 +30,6 @@ public final class DeleteMessages implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return messages.remove(console, client, new MessageDestination());
+    return messages.remove(console, client, new MessageDestination(), /* all= */ false);
   }
 }

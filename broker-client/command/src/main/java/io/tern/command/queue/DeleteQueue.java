@@ -14,7 +14,8 @@ import picocli.CommandLine;
 /** {@code tern queue delete}. */
 @CommandLine.Command(
     name = "delete",
-    description = "Deletes a queue and all its messages. You cannot undo this.",
+    description =
+        "Deletes a queue. If it has messages, tern queue undelete can bring it back for a day.",
     footer = "  tern queue delete orders")
 public final class DeleteQueue implements Callable<Integer> {
   private final Console console;

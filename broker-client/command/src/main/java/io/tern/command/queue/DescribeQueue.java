@@ -5,7 +5,10 @@ import io.tern.command.output.Console;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
+import io.tern.command.values.PauseOption;
 import io.tern.command.values.Seconds;
+import io.tern.proto.console.GetSeriesRequest;
+import io.tern.proto.console.QueueFigures;
 import io.tern.proto.sqs.ListQueueTagsRequest;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.Session;
@@ -59,8 +62,18 @@ public final class DescribeQueue implements Callable<Integer> {
             .sqs()
             .listQueueTags(ListQueueTagsRequest.newBuilder().setQueueUrl(url).build())
             .getTagsMap();
-    return SourceConnectors.of(session, attributes.getOrDefault("QueueArn", url))
-        .addTo(answer(name, url, attributes, tags));
+    Answer answer = answer(name, url, attributes, tags);
+    QueueFigures figures =
+        session
+            .console()
+            .getSeries(GetSeriesRequest.newBuilder().setQueueUrl(url).build())
+            .getQueue();
+    if (figures.hasPause()) {
+      answer =
+          new Answer(answer.lines(), ((Value.Fields) answer.document()).with("paused", true))
+              .andLine("The queue is " + PauseOption.words(figures.getPause()) + ".");
+    }
+    return SourceConnectors.of(session, attributes.getOrDefault("QueueArn", url)).addTo(answer);
   }
 
   static Answer answer(

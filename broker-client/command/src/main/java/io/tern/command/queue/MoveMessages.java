@@ -11,18 +11,23 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "move-messages",
     description = {
-      "Moves individual messages, by the numbers that tern queue search shows.",
+      "Moves individual messages, by the numbers that tern queue search shows, or all that match a search.",
       "They get new IDs. If a message is skipped, the exit code is 1."
     },
     footer = {
       "  tern queue move-messages failed 1 2 --to-source",
-      "  tern queue move-messages failed 3 --to orders"
+      "  tern queue move-messages failed 3 --to orders",
+      "  tern queue move-messages failed --where 'customer.id = 17' --to orders"
     })
 public final class MoveMessages implements Callable<Integer> {
   private final Console console;
 
   @CommandLine.Mixin private SelectedMessages messages = new SelectedMessages();
   @CommandLine.Mixin private MessageDestination to = new MessageDestination();
+
+  @CommandLine.Option(names = "--all", description = "Moves all messages that the queue has now.")
+  private boolean all;
+
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
   public MoveMessages(Console console) {
@@ -34,6 +39,6 @@ public final class MoveMessages implements Callable<Integer> {
     if (to.count() != 1) {
       throw CommandFailure.usage("give either --to or --to-source");
     }
-    return messages.remove(console, client, to);
+    return messages.remove(console, client, to, all);
   }
 }

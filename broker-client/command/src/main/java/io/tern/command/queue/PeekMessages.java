@@ -71,11 +71,13 @@ public final class PeekMessages implements Callable<Integer> {
       ItemStream items =
           ItemStream.begin(
               client.output(), console.out(), Value.fields().with("queue", name), "messages");
-      boolean complete = true;
+      boolean complete = false;
+      List<String> ending = List.of();
       try {
         complete = show(session, url, items);
+        ending = ending(complete);
       } finally {
-        items.end(ending(complete), Value.fields().with("shown", shown).with("complete", complete));
+        items.end(ending, Value.fields().with("shown", shown).with("complete", complete));
       }
       return 0;
     });

@@ -36,6 +36,7 @@ import picocli.CommandLine;
     },
     footer = {
       "  tern queue redrive failed",
+      "  tern queue redrive failed --where 'customer.id = 17' --since 2h --dry-run",
       "  tern queue redrive failed --to work --rate 100 --no-wait"
     })
 public final class RedriveQueue implements Callable<Integer> {
@@ -51,14 +52,17 @@ public final class RedriveQueue implements Callable<Integer> {
           "The destination queue. If you omit it, each message returns to where it failed.")
   private @Nullable String destination;
 
-  @CommandLine.Option(
-      names = "--rate",
-      paramLabel = "N",
-      description = "The maximum number of messages to move per second, up to 500.")
-  private @Nullable Integer rate;
+  @CommandLine.Mixin private Matches matches = new Matches();
 
-  @CommandLine.Option(names = "--no-wait", description = "Returns as soon as the move has started.")
-  private boolean noWait;
+  @CommandLine.Option(
+      names = "--status",
+      description = "Only shows the progress of the queue's last redrive, move or deletion.")
+  private boolean status;
+
+  @CommandLine.Option(
+      names = "--cancel",
+      description = "Only ends the one that is running. What it has moved stays moved.")
+  private boolean cancel;
 
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
@@ -71,12 +75,23 @@ public final class RedriveQueue implements Callable<Integer> {
     return client.ask(
         console,
         session -> {
-          String arn = QueueNames.arn(session, name);
-          if (needsBatches(session)) {
-            return inBatches(session);
+          MoveProgressView queue = new MoveProgressView(console, session, name);
+          if (cancel && matches.isDryRun()) {
+            throw CommandFailure.usage("--cancel has no dry run");
           }
+          if (cancel || status) {
+            return cancel ? queue.cancel() : queue.status();
+          }
+          String to = destination == null ? "source" : QueueNames.url(session, destination);
+          if (!matches.isDryRun() && needsBatches(session)) {
+            return inBatches(session, to);
+          }
+          if (matches.isDryRun() || !matches.search().isEmpty()) {
+            return matches.take(queue, to, /* inFlight= */ false);
+          }
+          String arn = QueueNames.arn(session, name);
           String handle = start(session, arn);
-          if (noWait) {
+          if (matches.returnsAtOnce()) {
             return Answer.of(
                 "the move of \"" + name + "\" has begun",
                 Value.fields()
@@ -94,7 +109,7 @@ public final class RedriveQueue implements Callable<Integer> {
         GetSeriesRequest.newBuilder().setQueueUrl(QueueNames.url(session, name)).build();
     QueueFigures queue = session.console().getSeries(request).getQueue();
     return queue.getOnlyForSubscriptions()
-        || (queue.getForSubscriptions() && destination == null && !noWait)
+        || (queue.getForSubscriptions() && destination == null && !matches.returnsAtOnce())
         || (!queue.getTakesDeadLetters()
             && beginsWithLetterOfTarget(session, request.getQueueUrl()));
   }
@@ -116,18 +131,15 @@ public final class RedriveQueue implements Callable<Integer> {
     return false;
   }
 
-  private Answer inBatches(Session session) {
-    if (noWait) {
+  private Answer inBatches(Session session, String to) {
+    if (matches.returnsAtOnce()) {
       throw CommandFailure.refused(
           "--no-wait does not work for the dead letters of subscriptions, rules and schedules; run the command without it");
     }
-    if (rate != null && (rate < 1 || rate > CommandLimits.MOVE_RATE)) {
-      throw CommandFailure.refused("--rate must be between 1 and " + CommandLimits.MOVE_RATE);
-    }
-    String to = destination == null ? "source" : QueueNames.url(session, destination);
     return completed(
         session,
-        new BatchRedrive(session, QueueNames.url(session, name), to, rate == null ? 0 : rate)
+        new BatchRedrive(
+                session, QueueNames.url(session, name), to, matches.search(), matches.checkedRate())
             .run(ProgressBar.on(console)));
   }
 
@@ -137,6 +149,7 @@ public final class RedriveQueue implements Callable<Integer> {
     if (destination != null) {
       request.setDestinationArn(QueueNames.arn(session, destination));
     }
+    Integer rate = matches.rate();
     if (rate != null) {
       request.setMaxNumberOfMessagesPerSecond(rate);
     }

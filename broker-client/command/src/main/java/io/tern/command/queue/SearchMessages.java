@@ -6,6 +6,7 @@ import io.tern.command.output.ItemStream;
 import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.CommandLimits;
+import io.tern.command.values.TimeRange;
 import io.tern.proto.console.BrowseMessagesRequest;
 import io.tern.proto.console.BrowseMessagesResult;
 import io.tern.proto.console.BrowsedMessage;
@@ -32,7 +33,7 @@ import picocli.CommandLine;
     footer = {
       "  tern queue search orders tea",
       "  tern queue search '*' tea",
-      "  tern queue search orders 'customer.id = 17' --newest --max 1"
+      "  tern queue search orders 'customer.id = 17 and paid = false' --since 2h --newest --max 1"
     })
 public final class SearchMessages implements Callable<Integer> {
   private final Console console;
@@ -48,9 +49,11 @@ public final class SearchMessages implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "TEXT",
       description =
-          "The text to find (case-insensitive), or 'path = value' for JSON. If you omit it,"
+          "The text to find (case-insensitive), or conditions such as 'path = value' for JSON, joined by 'and'. If you omit it,"
               + " every message matches.")
   private String text = "";
+
+  @CommandLine.Mixin private TimeRange period = new TimeRange();
 
   @CommandLine.Option(
       names = "--max",
@@ -169,7 +172,7 @@ public final class SearchMessages implements Callable<Integer> {
       stopped |= page.getTotal() > 0;
       return;
     }
-    request.setContains(text).setNewestFirst(newest);
+    request.setContains(period.addedTo(text)).setNewestFirst(newest);
     do {
       request.setMaxMessages(Math.min(max - found, CommandLimits.PEEK_PAGE));
       page = session.console().browseMessages(request.build());

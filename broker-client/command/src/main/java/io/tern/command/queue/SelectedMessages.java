@@ -18,7 +18,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
-/** The arguments that select messages by their numbers, and the call that moves or deletes them. */
+/**
+ * The arguments that select messages by their numbers or by a search, and the call that moves or
+ * deletes them.
+ */
 final class SelectedMessages {
 
   @CommandLine.Parameters(index = "0", paramLabel = "NAME", description = "The name of the queue.")
@@ -26,7 +29,7 @@ final class SelectedMessages {
 
   @CommandLine.Parameters(
       index = "1..*",
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "NUMBER",
       description = "The message numbers, at most 100.")
   private List<Long> numbers = new ArrayList<>();
@@ -44,19 +47,38 @@ final class SelectedMessages {
           "Also takes messages that are in flight, which a consumer may still be processing.")
   private boolean inFlight;
 
+  @CommandLine.Mixin private Matches matches = new Matches();
+
   /** Deletes the messages if they have no destination. Returns the exit code. */
-  int remove(Console console, ClientOptions client, MessageDestination to) throws IOException {
+  int remove(Console console, ClientOptions client, MessageDestination to, boolean all)
+      throws IOException {
+    boolean searches = all || !matches.search().isEmpty();
+    if (searches == !numbers.isEmpty() || (searches && part != null)) {
+      throw CommandFailure.usage(
+          "give either the numbers of messages, or a filter such as --where");
+    }
+    if (searches) {
+      return client.ask(
+          console,
+          session ->
+              matches.take(
+                  new MoveProgressView(console, session, name), to.resolve(session), inFlight));
+    }
+    if (matches.isDryRun() || matches.returnsAtOnce() || matches.rate() != null) {
+      throw CommandFailure.usage("--dry-run, --rate and --no-wait need a filter such as --where");
+    }
     return client.run(session -> {
       String url = QueueNames.url(session, name);
       TakeOutResult result =
-          TakeOuts.all(session,
-                  TakeOutRequest.newBuilder()
-                      .setQueueUrl(url)
-                      .setPart(part(session, url))
-                      .addAllNumbers(numbers)
-                      .setInFlight(inFlight)
-                      .setTo(to.resolve(session))
-                      .build());
+          TakeOuts.all(
+              session,
+              TakeOutRequest.newBuilder()
+                  .setQueueUrl(url)
+                  .setPart(part(session, url))
+                  .addAllNumbers(numbers)
+                  .setInFlight(inFlight)
+                  .setTo(to.resolve(session))
+                  .build());
       answer(result, to.count() == 0).print(client.output(), console.out());
       return (result.getSkippedCount() == 0 ? Exit.DONE : Exit.FAILED).code();
     });

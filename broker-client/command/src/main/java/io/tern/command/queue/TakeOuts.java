@@ -1,9 +1,10 @@
 package io.tern.command.queue;
 
-import io.tern.proto.console.TakeOutResult;
-import io.tern.proto.console.TakeOutRequest;
 import io.tern.proto.console.SkippedMessage;
+import io.tern.proto.console.TakeOutRequest;
+import io.tern.proto.console.TakeOutResult;
 import io.tern.support.rpc.Session;
+
 /** Calls TakeOut again for the messages that it had no time or room for, while that moves any. */
 final class TakeOuts {
   private TakeOuts() {}

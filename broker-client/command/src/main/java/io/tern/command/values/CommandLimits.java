@@ -62,5 +62,8 @@ public final class CommandLimits {
   /** Columns of a command's help. An example that is longer would be broken into two commands. */
   public static final int HELP_COLUMNS = 100;
 
+  /** How many times in a row the cluster may be unavailable while a command follows a move. */
+  public static final int PROGRESS_FAILURES = 30;
+
   private CommandLimits() {}
 }

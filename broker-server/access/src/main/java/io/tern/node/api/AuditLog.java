@@ -6,6 +6,7 @@ import io.tern.node.access.AuditEvent;
 import io.tern.node.access.Origin;
 import io.tern.node.access.WebIdentity;
 import io.tern.proto.cluster.BackupStep;
+import io.tern.proto.console.AuditedChange;
 import io.tern.proto.console.ResetApplicationRequest;
 import io.tern.proto.console.ResetPosition;
 import io.tern.proto.console.TakeOutRequest;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -50,11 +52,13 @@ public final class AuditLog {
    * What the services say about requests and their resources.
    *
    * @param ofRequest see {@link ResourceResolver#auditedArn}
+   * @param trail takes the calls that have changed something
    */
   public record Arns(
       BiFunction<Caller, Message, Optional<String>> ofRequest,
       AuditEvent.Types types,
-      Function<Message, Map<String, String>> fields) {}
+      Function<Message, Map<String, String>> fields,
+      Consumer<AuditedChange.Builder> trail) {}
 
   private AuditLog() {}
 
@@ -98,9 +102,14 @@ public final class AuditLog {
       line.append(' ').append(name).append("={}");
       values.add(value);
     });
-    values.add(
-        new AuditRecord(call, caller, request, arn, arns.types(), role, fields, requestId, error));
+    AuditRecord record =
+        new AuditRecord(call, caller, request, arn, arns.types(), role, fields, requestId, error);
+    values.add(record);
     LOG.info(line.toString(), values.toArray());
+    // Refused calls and sessions are many, and would push the changes out of the trail.
+    if (error == null && call.isChange() && !call.service().equals("sts")) {
+      arns.trail().accept(record.change());
+    }
   }
 
   /** The same for the console, which asks for figures and settings every few seconds. */

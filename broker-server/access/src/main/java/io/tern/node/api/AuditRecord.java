@@ -2,13 +2,16 @@ package io.tern.node.api;
 
 import com.google.protobuf.Message;
 import io.tern.node.access.AuditEvent;
+import io.tern.proto.console.AuditedChange;
 import io.tern.protocols.Needs;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
 import io.tern.state.TopicName;
+import io.tern.state.limits.ControlLimits;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +65,32 @@ record AuditRecord(
     members.put("managementEvent", !call.isData());
     members.put("eventCategory", call.isData() ? "Data" : "Management");
     return members;
+  }
+
+  /** As the audit trail keeps it. */
+  AuditedChange.Builder change() {
+    String resource =
+        call.right(request)
+            .filter(right -> !right.field().isEmpty())
+            .map(this::resource)
+            .filter(text -> !text.isEmpty())
+            .orElseGet(() -> AuditLog.target(request, arn));
+    return AuditedChange.newBuilder()
+        .setOperation(call.operation())
+        .setResource(cut(resource))
+        .setUser(cut(caller.identity().principal().arn()))
+        .setAccessKey(cut(caller.identity().accessKey()))
+        .setAddress(cut(caller.identity().origin().address()))
+        .setDetails(
+            cut(
+                parameters.entrySet().stream()
+                    .map(each -> each.getKey() + "=" + each.getValue())
+                    .collect(Collectors.joining(" "))));
+  }
+
+  private static String cut(String text) {
+    return AuditLog.inLine(
+        text.substring(0, Math.min(text.length(), ControlLimits.AUDIT_CHARACTERS)));
   }
 
   private String resource(Needs.Right right) {

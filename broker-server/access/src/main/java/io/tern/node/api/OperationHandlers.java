@@ -102,7 +102,7 @@ public final class OperationHandlers {
   private Guard guard = (_, _, _) -> RequestAuthorizer.PASSED;
   private @Nullable Gate gate;
   private AuditLog.Arns auditedArns =
-      new AuditLog.Arns((_, _) -> Optional.empty(), AuditEvent.Types.NONE, _ -> Map.of());
+      new AuditLog.Arns((_, _) -> Optional.empty(), AuditEvent.Types.NONE, _ -> Map.of(), _ -> {});
 
   /**
    * A table without handlers.

@@ -1,6 +1,9 @@
 package io.tern.node.api;
 
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.protocols.TernException;
+import io.tern.state.FeatureLevel;
+import io.tern.state.Rejections;
 import io.tern.state.Reply;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
@@ -42,6 +45,13 @@ public final class Replies {
   public static void require(String value, String parameter) {
     if (value.isEmpty()) {
       throw missing(parameter);
+    }
+  }
+
+  /** Refuses what needs a level that the cluster has not reached. */
+  public static void requireLevel(CatalogueMirror mirror, FeatureLevel level) {
+    if (!level.in(mirror.cluster().logic())) {
+      throw unexpected(Rejections.belowLevel(level));
     }
   }
 

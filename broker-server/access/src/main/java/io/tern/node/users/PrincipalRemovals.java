@@ -18,6 +18,7 @@ import io.tern.state.TopicDefinitionCommand.ChangeResources;
 import io.tern.state.TopicDefinitionCommand.PutResource;
 import io.tern.state.TopicDefinitionCommand.RemoveResource;
 import io.tern.state.TopicDefinitionCommand.ReplaceTopic;
+import io.tern.state.catalogue.DeletedQueue;
 import io.tern.state.catalogue.ResourceDefinition;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
@@ -131,7 +132,9 @@ public final class PrincipalRemovals {
             ? EarlierAuthors.recording(mirror.resources()).stream()
             : Stream.empty();
     Stream<Command> queues =
-        mirror.allQueues().stream()
+        Stream.concat(
+                mirror.allQueues().stream(),
+                mirror.stoppedQueues().deleted().map(DeletedQueue::definition))
             .flatMap(queue ->
                 bound(queue.attributes(), QueueAttributes.POLICY, binding).stream()
                     .map(next ->

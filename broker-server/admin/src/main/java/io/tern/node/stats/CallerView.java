@@ -2,6 +2,7 @@ package io.tern.node.stats;
 
 import io.tern.node.access.AccessRequest;
 import io.tern.node.api.Caller;
+import io.tern.node.api.Pauses;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.proto.console.CareReason;
 import io.tern.proto.console.QueueFigures;
@@ -80,6 +81,7 @@ record CallerView(
             .setOnlyForSubscriptions(row.facts().onlyForDeliveries())
             .setTakesDeadLetters(row.facts().takesDeadLetters());
     row.queue().activeParts().forEach(part -> figures.addPartitions(part.partition().number()));
+    Pauses.until(row.queue().pausedUntilMillis()).ifPresent(figures::setPause);
     if (row.severity() != Severity.WELL) {
       figures.addAllReasons(reasons(row));
       if (reading.hasRedelivered() && !may("sqs:ReceiveMessage", row.queue())) {

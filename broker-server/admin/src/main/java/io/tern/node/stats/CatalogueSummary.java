@@ -144,7 +144,8 @@ final class CatalogueSummary {
         takesDeadLetters(queue.name()),
         sender != null && !mirror.isDeadLetterQueue(queue.name()),
         sender == null ? "" : sender.text(),
-        target == null || mirror.find(target).isPresent() ? "" : target.name());
+        target == null || mirror.find(target).isPresent() ? "" : target.name(),
+        queue.pausedUntilMillis());
   }
 
   private boolean takesDeadLetters(QueueName queue) {

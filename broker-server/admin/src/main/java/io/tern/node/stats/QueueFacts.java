@@ -9,6 +9,7 @@ package io.tern.node.stats;
  * @param onlyForDeliveries whether topics or connectors do, and no queue does
  * @param sender one of those, such as "rule orders"; empty for none
  * @param goneDeadLetterQueue the name of its own, if that is not there; else empty
+ * @param pausedUntilMillis 0 unless it is paused
  */
 record QueueFacts(
     String name,
@@ -18,7 +19,8 @@ record QueueFacts(
     boolean takesDeadLetters,
     boolean onlyForDeliveries,
     String sender,
-    String goneDeadLetterQueue) {
+    String goneDeadLetterQueue,
+    long pausedUntilMillis) {
 
   QueueFacts withoutSender() {
     return new QueueFacts(
@@ -29,6 +31,7 @@ record QueueFacts(
         takesDeadLetters,
         onlyForDeliveries,
         "",
-        goneDeadLetterQueue);
+        goneDeadLetterQueue,
+        pausedUntilMillis);
   }
 }

@@ -1,5 +1,6 @@
 package io.tern.node.stats;
 
+import io.tern.node.api.Pauses;
 import io.tern.proto.console.CareReason;
 import io.tern.proto.console.Severity;
 import io.tern.proto.readings.PartReading;
@@ -19,6 +20,7 @@ enum QueueHealthRule {
   EXPIRING("retention", "TernMessagesExpiring"),
   EXPIRED("retention", "TernMessagesExpired"),
   DEAD_LETTERS("dead-letters", "TernDeadLetters"),
+  PAUSED("paused", "TernQueuePaused"),
   MOVES_WAIT("moves-wait", "TernMovesWaiting"),
   GROUP_BLOCKED("group-blocked", "TernGroupBlocked"),
   POISON("poison-message", "TernPoisonMessage"),
@@ -96,6 +98,7 @@ enum QueueHealthRule {
       case OLD_DEAD_LETTERS -> queue.takesDeadLetters() && hasMessages && !hasGrown;
       case GROUP_BLOCKED -> hasPoison(queue, now) && Arn.isFifo(queue.name());
       case POISON -> hasPoison(queue, now) && !Arn.isFifo(queue.name());
+      case PAUSED -> queue.pausedUntilMillis() > 0;
       case MOVES_WAIT -> now.getMovesWait();
       case IN_FLIGHT -> now.getCrowded();
       case NO_RECEIVER -> awaitsConsumers(queue, now) && isUnasked(queue, now);
@@ -116,9 +119,10 @@ enum QueueHealthRule {
 
   /** Most dead-letter queues have no consumers, but a queue for retries does. */
   private static boolean expectsConsumers(QueueFacts queue, PartReading now) {
-    return !queue.takesDeadLetters()
-        || queue.waitSeconds() > 0
-        || now.getReceived() + now.getInFlight() > 0;
+    return queue.pausedUntilMillis() == 0
+        && (!queue.takesDeadLetters()
+            || queue.waitSeconds() > 0
+            || now.getReceived() + now.getInFlight() > 0);
   }
 
   private static boolean hasPoison(QueueFacts queue, PartReading now) {
@@ -164,7 +168,11 @@ enum QueueHealthRule {
   private String advice(QueueFacts queue, Redelivered message) {
     return switch (this) {
       case EXPIRING, EXPIRED, OLD ->
-          "Start or add consumers, or increase the message retention period.";
+          (queue.pausedUntilMillis() > 0 ? "Resume the queue" : "Start or add consumers")
+              + ", or increase the message retention period.";
+      case PAUSED ->
+          "When its consumers are ready, resume it in the console or with \"tern queue resume -- %s\"."
+              .formatted(queue.name());
       case DEAD_LETTERS, OLD_DEAD_LETTERS ->
           "View the messages to find out why they failed, fix the cause, and redrive them.";
       case GROUP_BLOCKED, POISON ->
@@ -188,6 +196,7 @@ enum QueueHealthRule {
     return switch (this) {
       case EXPIRING, EXPIRED, OLD -> retention(queue, now, this == EXPIRING);
       case DEAD_LETTERS, OLD_DEAD_LETTERS -> deadLetters(queue, now);
+      case PAUSED -> paused(queue, now);
       case GROUP_BLOCKED -> "has a blocked message group: " + receives(now.getRedelivered());
       case POISON -> "has a message that keeps coming back: " + receives(now.getRedelivered());
       case MOVES_WAIT ->
@@ -210,6 +219,15 @@ enum QueueHealthRule {
       case DEAD_LETTER_QUEUE_GONE ->
           "uses the dead-letter queue " + queue.goneDeadLetterQueue() + ", which does not exist";
     };
+  }
+
+  private static String paused(QueueFacts queue, PartReading now) {
+    long leftSeconds = Math.max(0, queue.retentionSeconds() - PartStats.retainedSeconds(now));
+    return "is "
+        + Pauses.until(queue.pausedUntilMillis()).map(Pauses::words).orElseThrow()
+        + (PartStats.messages(now) == 0
+            ? ""
+            : ", and its oldest message expires in " + TextFormats.span(leftSeconds));
   }
 
   private static String receives(Redelivered message) {

@@ -108,6 +108,12 @@ final class QueueTable {
         definitions.mirror().withoutDeadLetterQueue(StatsLimits.ORPHANED_QUEUES)) {
       definitions.mirror().find(name).ifPresent(queue -> add(row(queue)));
     }
+    definitions
+        .mirror()
+        .stoppedQueues()
+        .paused()
+        .limit(StatsLimits.ORPHANED_QUEUES)
+        .forEach(queue -> add(row(queue)));
     // A node's own reading is in order already.
     if (survey.reports().size() > 1 || rows.size() > read) {
       ofAccounts

@@ -18,21 +18,21 @@ class QueueHealthRuleTest {
   private static final Map<String, QueueFacts> QUEUES =
       Map.of(
           "plain",
-          new QueueFacts("q", 345_600, 0, false, false, false, "", ""),
+          new QueueFacts("q", 345_600, 0, false, false, false, "", "", 0),
           "fifo",
-          new QueueFacts("q.fifo", 345_600, 0, false, false, false, "", ""),
+          new QueueFacts("q.fifo", 345_600, 0, false, false, false, "", "", 0),
           "redriven",
-          new QueueFacts("q", 345_600, 0, true, false, false, "", ""),
+          new QueueFacts("q", 345_600, 0, true, false, false, "", "", 0),
           "nightly",
-          new QueueFacts("q", 345_600, 90_000, false, false, false, "", ""),
+          new QueueFacts("q", 345_600, 90_000, false, false, false, "", "", 0),
           "urgent",
-          new QueueFacts("q", 345_600, 10, false, false, false, "", ""),
+          new QueueFacts("q", 345_600, 10, false, false, false, "", "", 0),
           "dead",
-          new QueueFacts("q", 345_600, 0, false, true, false, "", ""),
+          new QueueFacts("q", 345_600, 0, false, true, false, "", "", 0),
           "of topic",
-          new QueueFacts("q", 345_600, 0, false, true, true, "topic news", ""),
+          new QueueFacts("q", 345_600, 0, false, true, true, "topic news", "", 0),
           "orphan",
-          new QueueFacts("q", 345_600, 0, true, false, false, "", "old"));
+          new QueueFacts("q", 345_600, 0, true, false, false, "", "old", 0));
 
   /** Parts of a spread queue have a plus between them. */
   @ParameterizedTest

@@ -16,6 +16,7 @@ import io.tern.state.TopicDefinitionChange;
 import io.tern.state.TopicId;
 import io.tern.state.TopicName;
 import io.tern.state.catalogue.CatalogueMachine;
+import io.tern.state.catalogue.DeletedQueue;
 import io.tern.state.catalogue.Placement;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.ResourceDefinition;
@@ -55,6 +56,7 @@ public final class CatalogueMirror {
   private final DeadLetterSources deadLetterSources = new DeadLetterSources(byName::containsKey);
   private final QueueSpread spread = new QueueSpread();
   private final MovedQueues moved = new MovedQueues();
+  private final StoppedQueues stopped = new StoppedQueues();
   private final SettledOutboxes outboxes = new SettledOutboxes();
 
   private final AtomicLong queueChanges = new AtomicLong();
@@ -143,6 +145,10 @@ public final class CatalogueMirror {
   public QueueDefinition newest(QueueDefinition queue) {
     QueueDefinition known = byName.get(queue.name());
     return known != null && known.queue().equals(queue.queue()) ? known : queue;
+  }
+
+  public StoppedQueues stoppedQueues() {
+    return stopped;
   }
 
   public MovedQueues movedQueues() {
@@ -336,6 +342,10 @@ public final class CatalogueMirror {
   }
 
   private void define(QueueDefinition definition) {
+    stopped.define(definition);
+    if (DeletedQueue.isDeleted(definition)) {
+      return;
+    }
     QueueDefinition before = byName.put(definition.name(), definition);
     deadLetterSources.replace(before, definition);
     spread.replace(before, definition);
@@ -344,6 +354,7 @@ public final class CatalogueMirror {
   }
 
   private void undefine(QueueName name) {
+    stopped.undefine(name);
     QueueDefinition before = byName.remove(name);
     deadLetterSources.replace(before, null);
     spread.replace(before, null);
@@ -364,6 +375,7 @@ public final class CatalogueMirror {
         undefine(name);
       }
     }
+    stopped.retainDeleted(known.keySet());
     cluster.load(image);
     if (image.sealingKey().size() > 0) {
       initialized(image.sealingKey());

@@ -43,7 +43,8 @@ public final class MovedQueues {
       queues.remove(after.queue());
     }
     if (before != null && (after == null || !after.queue().equals(before.queue()))) {
-      queues.remove(before.queue());
+      // An undelete may have given the queue another name by now.
+      queues.remove(before.queue(), before);
     } else if (before != null && after != null && !after.hasPartsOf(before)) {
       listeners.forEach(listener -> listener.accept(after.queue()));
     }

@@ -36,7 +36,7 @@ final class ConsoleOperations {
                   GetQueueAttributes ListDeadLetterSourceQueues ListMessageMoveTasks ListTopics
                   ListStreamStats GetStreamStats GetStreamLag ListStreamConsumers
                   ListDeliveryStreamStats ListMappingStats ListWebhooks ListResources
-              ListRoutes ListOccurrences DescribeRule DescribeAlarms GetMetricData
+              ListRoutes ListOccurrences DescribeRule DescribeAlarms GetMetricData ListMoves ListDeletedQueues
               """,
           ConsoleMode.READ_ONLY,
               """
@@ -46,7 +46,7 @@ final class ConsoleOperations {
                           GetShardIterator GetRecords ListTagsForStream
                       ListLinks ListRemotes TraceMessage ListRecordings ExplainEvent
                   ListPlatformApplications FindEndpoint
-              GetSchedule DescribeEventBus ListTargetsByRule DescribeAlarmHistory
+              GetSchedule DescribeEventBus ListTargetsByRule DescribeAlarmHistory SearchArchive ListAuditEvents
               """,
           ConsoleMode.READ_WRITE,
               """
@@ -62,6 +62,7 @@ final class ConsoleOperations {
               CreateEventBus UpdateEventBus DeleteEventBus PutEvents
               PutRule EnableRule DisableRule DeleteRule PutTargets RemoveTargets
               PutMetricAlarm EnableAlarmActions DisableAlarmActions DeleteAlarms
+              MoveMatches PauseQueue PauseSubscription UndeleteQueue EraseQueue DeleteArchivedMessage
               """);
 
   private static final List<Offered> ALL = all();

@@ -1,8 +1,5 @@
 package io.tern.conformance.grpc;
 
-import java.util.TreeSet;
-import io.tern.proto.console.SkippedMessage;
-import java.util.Set;
 import static io.tern.conformance.grpc.GrpcFailures.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +12,7 @@ import io.tern.proto.console.BrowseMessagesRequest;
 import io.tern.proto.console.BrowseMessagesResult;
 import io.tern.proto.console.BrowsedMessage;
 import io.tern.proto.console.ConsoleGrpc;
+import io.tern.proto.console.SkippedMessage;
 import io.tern.proto.console.TakeOutRequest;
 import io.tern.proto.console.TakeOutResult;
 import io.tern.proto.messaging.PeekedMessage.State;
@@ -23,6 +21,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -173,8 +173,7 @@ class BrowseTest {
 
     await()
         .atMost(WITHIN.multipliedBy(5))
-        .until(() ->
-            browse(in(other).addNumbers(1).setPreviewBytes(1)).getTotal() == heads.size());
+        .until(() -> browse(in(other).addNumbers(1).setPreviewBytes(1)).getTotal() == heads.size());
     assertThat(bodies(in(other).setPreviewBytes(3))).isEqualTo(heads);
   }
 

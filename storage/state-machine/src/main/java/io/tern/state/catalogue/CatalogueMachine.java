@@ -6,6 +6,7 @@ import io.tern.state.CatalogueImage.Deletion;
 import io.tern.state.Change;
 import io.tern.state.ClockRules;
 import io.tern.state.Command;
+import io.tern.state.ControlCommand;
 import io.tern.state.Decision;
 import io.tern.state.EntryTime;
 import io.tern.state.FeatureLevel;
@@ -88,12 +89,13 @@ public final class CatalogueMachine implements ReplicatedMachine {
       case Command.ReplacePolicy c -> QueueRules.replacePolicy(state, c);
       case Command.InitializeCluster c -> ClusterRules.initialize(state, c);
       case LayoutCommand c -> LayoutRules.decide(state, c);
+      case ControlCommand c -> ControlRules.decide(state, c);
       case TopicDefinitionCommand c -> decide(c);
       case MembershipCommand c -> MembershipRules.decide(state, c);
       case Command.AdvanceLogic c -> MembershipRules.advance(state, c);
       case Command.AcceptDeliveries c -> ClusterRules.accept(state, c);
       case Command.SettleOutbox c -> OutboxRules.settle(state.crossing(), c);
-      case Command.Tick _ -> ClusterRules.tick(state);
+      case Command.Tick _ -> ClusterRules.tick(state).withSteps(ControlRules.tick(state));
       case Command.PartitionCommand _ -> Rejections.wrongMachine();
     };
   }
@@ -156,7 +158,9 @@ public final class CatalogueMachine implements ReplicatedMachine {
         oldest.isEmpty()
             ? Long.MAX_VALUE
             : oldest.getFirst().deletedAtMillis() + Limits.PURGE_INTERVAL_MILLIS;
-    return Math.min(deletion, SubscriptionRules.nextToForgetMillis(state.topics()));
+    return Math.min(
+        Math.min(deletion, state.waiting().nextDueMillis()),
+        SubscriptionRules.nextToForgetMillis(state.topics()));
   }
 
   /**

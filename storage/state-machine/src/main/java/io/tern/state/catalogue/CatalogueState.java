@@ -28,11 +28,13 @@ import io.tern.state.crossing.CrossingState;
 import io.tern.state.index.IndexRows;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The index of the catalogue in memory. The machine evolves it; rules read its view. */
@@ -58,6 +60,7 @@ final class CatalogueState implements CatalogueView {
   /** In the order of their times. */
   private final LinkedHashMap<QueueName, Deletion> deletions = new LinkedHashMap<>();
 
+  private final WaitingQueues waiting = new WaitingQueues();
   private final DefinitionBytes definitionBytes = new DefinitionBytes();
   private final TopicDefinitions topics;
   private final CrossingState crossing;
@@ -101,7 +104,10 @@ final class CatalogueState implements CatalogueView {
         sealingKey,
         dataPartitions,
         nextQueue,
-        List.copyOf(queues.values()),
+        Stream.concat(
+                queues.values().stream(), waiting.deleted().stream().map(DeletedQueue::definition))
+            .sorted(Comparator.comparing(QueueDefinition::queue))
+            .toList(),
         List.copyOf(deletions.values()),
         topics.topicsByNumber(),
         topics.subscriptionsByNumber(),
@@ -175,6 +181,12 @@ final class CatalogueState implements CatalogueView {
 
   private void define(QueueDefinition definition) {
     forget(definition.queue());
+    waiting.add(definition);
+    nextQueue = Math.max(nextQueue, definition.queue().number() + 1);
+    if (DeletedQueue.isDeleted(definition)) {
+      definitionBytes.count(definition, 1);
+      return;
+    }
     queues.put(definition.queue(), definition);
     byName.put(definition.name(), definition);
     QueueName target = target(definition);
@@ -182,12 +194,17 @@ final class CatalogueState implements CatalogueView {
       sources.computeIfAbsent(target, _ -> new TreeMap<>()).put(definition.queue(), definition);
     }
     count(definition, 1);
-    nextQueue = Math.max(nextQueue, definition.queue().number() + 1);
   }
 
   private void forget(QueueId queue) {
+    DeletedQueue kept = waiting.deleted(queue);
+    if (kept != null) {
+      waiting.remove(kept.definition());
+      definitionBytes.count(kept.definition(), -1);
+    }
     QueueDefinition known = queues.remove(queue);
     if (known != null) {
+      waiting.remove(known);
       byName.remove(known.name());
       QueueName target = target(known);
       if (target != null) {
@@ -294,6 +311,11 @@ final class CatalogueState implements CatalogueView {
   public Collection<QueueDefinition> sources(QueueName target) {
     TreeMap<QueueId, QueueDefinition> known = sources.get(target);
     return known == null ? List.of() : known.values();
+  }
+
+  @Override
+  public WaitingQueues waiting() {
+    return waiting;
   }
 
   @Override

@@ -32,6 +32,8 @@ public interface CatalogueView {
   /** The queues whose redrive policy names this one, by their numbers. */
   Collection<QueueDefinition> sources(QueueName target);
 
+  WaitingQueues waiting();
+
   /** When the last queue of that name was deleted, or null when that is forgotten. */
   @Nullable Deletion deletion(QueueName name);
 

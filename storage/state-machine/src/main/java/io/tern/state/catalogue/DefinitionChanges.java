@@ -40,6 +40,19 @@ final class DefinitionChanges {
     own = install(queue, target);
   }
 
+  /** Defines the next version of a queue, and hands its settings to all its parts. */
+  static Decision install(CatalogueView state, QueueDefinition next) {
+    DefinitionChanges definitions = new DefinitionChanges(state);
+    definitions.define(next, RedriveRules.target(state, next));
+    return definitions.decision(next);
+  }
+
+  /** The queue gives up its name, and keeps its messages under another. */
+  void rename(QueueDefinition queue, QueueDefinition next, @Nullable QueueDefinition target) {
+    changes.add(new QueueUndefined(queue.queue(), queue.name(), state.clock().queueMillis()));
+    define(next, target);
+  }
+
   /** The queue's partitions need not hear of it. */
   void defineWithSameSettings(QueueDefinition queue) {
     changes.add(new QueueDefined(queue));
@@ -69,13 +82,14 @@ final class DefinitionChanges {
     changes.add(new QueueDefined(queue));
     List<HandedOver> handed = new ArrayList<>();
     for (int index = 0; index < queue.partitions().size(); index++) {
-      handed.add(hand(queue.part(index), installation(queue, index, target)));
+      handed.add(hand(queue.part(index), installation(state, queue, index, target)));
     }
     return handed;
   }
 
-  static Crossing installation(QueueDefinition queue, int part, @Nullable QueueDefinition target) {
-    QueueSettings settings = RedriveRules.settings(queue, part, target);
+  static Crossing installation(
+      CatalogueView state, QueueDefinition queue, int part, @Nullable QueueDefinition target) {
+    QueueSettings settings = RedriveRules.settings(state, queue, part, target);
     return new Crossing.InstallQueue(queue.part(part).queue(), queue.version(), settings);
   }
 

@@ -158,6 +158,26 @@ public record QueueDefinition(
         layout);
   }
 
+  /** The next version of the definition, under another name in its account. */
+  QueueDefinition renamed(
+      String newName, SortedMap<String, String> newAttributes, long wallMillis) {
+    return new QueueDefinition(
+        queue,
+        new QueueName(name.account(), newName),
+        version + 1,
+        partitions,
+        Collections.unmodifiableSortedMap(newAttributes),
+        tags,
+        createdMillis,
+        wallMillis,
+        storedLayout);
+  }
+
+  /** See {@link QueueAttributes#PAUSED_UNTIL}; 0 unless the queue is paused. */
+  public long pausedUntilMillis() {
+    return Long.parseLong(attributes.getOrDefault(QueueAttributes.PAUSED_UNTIL, "0"));
+  }
+
   /** The next version of the definition. */
   public QueueDefinition with(
       SortedMap<String, String> newAttributes,

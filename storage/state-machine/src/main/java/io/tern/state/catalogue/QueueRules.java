@@ -19,8 +19,11 @@ import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueAttributes;
 import io.tern.state.limits.QueueAttributes.Outcome.Accepted;
 import io.tern.state.limits.QueueAttributes.Outcome.Refused;
+import io.tern.state.limits.RetryBackoff;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -90,8 +93,7 @@ final class QueueRules {
               + " same name.");
     }
     if (state.queues() >= Limits.QUEUES) {
-      return Rejections.of(
-          ErrorCode.OVER_LIMIT, "The cluster has reached its maximum number of queues.");
+      return tooMany();
     }
     boolean fifo = checked.containsKey(QueueAttributes.FIFO_QUEUE);
     Refused unfit = RedriveRules.refusalOfNew(state, command.name(), fifo, checked);
@@ -172,7 +174,7 @@ final class QueueRules {
     return definitions.decision(next);
   }
 
-  /** Tags are told and listed; the queue's partition does not know them. */
+  /** Of a queue's tags, its partitions know only the backoff. */
   static Decision tag(CatalogueView state, TagQueue command) {
     QueueDefinition queue = state.queue(command.queue());
     if (queue == null) {
@@ -184,7 +186,7 @@ final class QueueRules {
         ? Rejections.of(
             ErrorCode.INVALID_PARAMETER_VALUE,
             "Too many tags added for queue " + queue.name().name() + ".")
-        : retag(queue, tags);
+        : retag(state, queue, tags, command.tags().keySet());
   }
 
   static Decision untag(CatalogueView state, UntagQueue command) {
@@ -194,26 +196,31 @@ final class QueueRules {
     }
     TreeMap<String, String> tags = new TreeMap<>(queue.tags());
     command.keys().forEach(tags::remove);
-    return retag(queue, tags);
+    return retag(state, queue, tags, command.keys());
   }
 
-  private static Decision retag(QueueDefinition queue, SortedMap<String, String> tags) {
+  private static Decision retag(
+      CatalogueView state,
+      QueueDefinition queue,
+      SortedMap<String, String> tags,
+      Collection<String> keys) {
+    QueueDefinition next =
+        queue.with(
+            queue.attributes(), Collections.unmodifiableSortedMap(tags), queue.modifiedMillis());
+    // Also for the same value, which may have been stored before it had an effect.
+    if (state.rules().backsOffRetries() && keys.contains(RetryBackoff.TAG)) {
+      return DefinitionChanges.install(state, next);
+    }
     DefinitionTaken taken = new DefinitionTaken(queue.queue(), queue.partition(), 0);
     return tags.equals(queue.tags())
         ? Decision.reply(taken)
-        : Decision.of(
-            taken,
-            List.of(
-                new QueueDefined(
-                    queue.with(
-                        queue.attributes(),
-                        Collections.unmodifiableSortedMap(tags),
-                        queue.modifiedMillis()))));
+        : Decision.of(taken, List.of(new QueueDefined(next)));
   }
 
   /** Two callers who edit the policy at once must not lose each other's statement. */
   static Decision replacePolicy(CatalogueView state, ReplacePolicy command) {
-    QueueDefinition queue = state.queue(command.queue());
+    DeletedQueue kept = state.waiting().deleted(command.queue());
+    QueueDefinition queue = kept == null ? state.queue(command.queue()) : kept.definition();
     if (queue == null) {
       return Rejections.queueDoesNotExist();
     }
@@ -221,8 +228,13 @@ final class QueueRules {
     if (!policy.equals(command.expected())) {
       return Decision.reply(new Reply.Outdated());
     }
-    SortedMap<String, String> given = new TreeMap<>();
+    SortedMap<String, String> given = new TreeMap<>(kept == null ? Map.of() : queue.attributes());
     given.put(QueueAttributes.POLICY, command.policy());
+    if (kept != null) {
+      // A user that the policy names has been deleted, and must have no access after an undelete.
+      return Decision.done(
+          List.of(new QueueDefined(queue.with(given, queue.tags(), queue.modifiedMillis()))));
+    }
     return setAttributes(state, new SetQueueAttributes(command.queue(), given));
   }
 
@@ -241,6 +253,11 @@ final class QueueRules {
     definitions.define(queue, RedriveRules.target(state, queue));
     definitions.retarget(queue.name(), queue);
     return definitions.decision(queue);
+  }
+
+  static Decision tooMany() {
+    return Rejections.of(
+        ErrorCode.OVER_LIMIT, "The cluster has reached its maximum number of queues.");
   }
 
   private static Decision refused(Refused refused) {

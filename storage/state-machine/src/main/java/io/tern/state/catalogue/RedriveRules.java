@@ -7,6 +7,7 @@ import io.tern.state.limits.QueueAttributes;
 import io.tern.state.limits.QueueAttributes.Outcome.Refused;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.limits.QueueSettings.Redrive;
+import io.tern.state.limits.RetryBackoff;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,8 @@ final class RedriveRules {
    * What a partition is to know of its part of the queue. Parts take turns in sending dead letters
    * to the parts of the target, which may not be in the state yet, or not any more.
    */
-  static QueueSettings settings(QueueDefinition queue, int part, @Nullable QueueDefinition target) {
+  static QueueSettings settings(
+      CatalogueView state, QueueDefinition queue, int part, @Nullable QueueDefinition target) {
     RedrivePolicy policy = RedrivePolicy.of(queue.attributes());
     Redrive redrive =
         policy == null || target == null || isFifo(target) != isFifo(queue)
@@ -85,7 +87,11 @@ final class RedriveRules {
             : new Redrive(
                 target.openParts().get(part % target.openParts().size()).target(target.name()),
                 policy.maxReceiveCount());
-    return QueueSettings.of(queue.name(), queue.attributes(), redrive);
+    RetryBackoff backoff =
+        state.rules().backsOffRetries()
+            ? RetryBackoff.parse(queue.tags().get(RetryBackoff.TAG))
+            : null;
+    return QueueSettings.of(queue.name(), queue.attributes(), redrive, backoff);
   }
 
   static boolean isFifo(QueueDefinition queue) {

@@ -21,7 +21,8 @@ public final class Reinstallation {
       for (int part = 0; part < queue.partitions().size(); part++) {
         if (queue.partitions().get(part).equals(partition)) {
           crossings.add(
-              DefinitionChanges.installation(queue, part, RedriveRules.target(state, queue)));
+              DefinitionChanges.installation(
+                  state, queue, part, RedriveRules.target(state, queue)));
         }
       }
     }

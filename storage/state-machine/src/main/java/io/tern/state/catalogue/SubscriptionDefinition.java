@@ -39,6 +39,12 @@ public record SubscriptionDefinition(
     return Optional.ofNullable(attributes.get(SubscriptionAttributes.CHOSEN_ID));
   }
 
+  /** The wall clock at which its pause ends, or the greatest long; 0 unless it is paused now. */
+  public long pausedUntilMillis(long wallMillis) {
+    long until = Long.parseLong(attributes.getOrDefault(SubscriptionAttributes.PAUSED_UNTIL, "0"));
+    return until > wallMillis ? until : 0;
+  }
+
   /** Confirmed, with the queue that its deliveries wait in. */
   public SubscriptionDefinition confirmed(
       boolean newAuthenticated,

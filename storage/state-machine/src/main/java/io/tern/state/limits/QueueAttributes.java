@@ -44,6 +44,15 @@ public final class QueueAttributes {
    */
   public static final String REGION = "TernRegion";
 
+  /**
+   * Ours, and hidden from callers: the wall clock at which a pause is expected to end, or the
+   * greatest long.
+   */
+  public static final String PAUSED_UNTIL = "TernPausedUntil";
+
+  /** Ours, and hidden from callers: the catalogue's queue time at which a pause ends. */
+  public static final String RESUME_AT = "TernResumeAt";
+
   /** The region of a queue whose creator has named none. */
   public static final String ALL_REGIONS = "*";
 
@@ -198,7 +207,7 @@ public final class QueueAttributes {
       shown.putAll(FIFO_DEFAULTS);
     }
     shown.putAll(stored);
-    shown.remove(REGION);
+    shown.keySet().removeAll(Set.of(REGION, PAUSED_UNTIL, RESUME_AT));
     if (!stored.containsKey(KMS_KEY)) {
       shown.remove(KMS_REUSE_SECONDS);
     }

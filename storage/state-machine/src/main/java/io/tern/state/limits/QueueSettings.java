@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What of a queue's definition its partition needs, in the units the rules use.
  *
  * @param redrive where messages go that are received too often, or null
+ * @param isPaused whether receives find nothing
  */
 public record QueueSettings(
     QueueName name,
@@ -16,7 +17,30 @@ public record QueueSettings(
     long delayMillis,
     long retentionMillis,
     boolean fifo,
-    @Nullable Redrive redrive) {
+    @Nullable Redrive redrive,
+    boolean isPaused,
+    @Nullable RetryBackoff backoff) {
+
+  public QueueSettings(
+      QueueName name,
+      long visibilityMillis,
+      long delayMillis,
+      long retentionMillis,
+      boolean fifo,
+      @Nullable Redrive redrive) {
+    this(
+        name,
+        visibilityMillis,
+        delayMillis,
+        retentionMillis,
+        fifo,
+        redrive,
+        /* isPaused= */ false,
+        null);
+  }
+
+  /** Begins the name of a deleted queue that is kept for an undelete. */
+  public static final String DELETED_PREFIX = "deleted/";
 
   /** Begins the name of a subscription's queue. No caller can give a name with a slash. */
   public static final String DELIVERY_PREFIX = "sns/";
@@ -26,14 +50,28 @@ public record QueueSettings(
 
   /** The settings that follow from a queue's stored attributes and the defaults. */
   public static QueueSettings of(
-      QueueName name, SortedMap<String, String> attributes, @Nullable Redrive redrive) {
+      QueueName name,
+      SortedMap<String, String> attributes,
+      @Nullable Redrive redrive,
+      @Nullable RetryBackoff backoff) {
     return new QueueSettings(
         name,
         millis(attributes, QueueAttributes.VISIBILITY_TIMEOUT),
         millis(attributes, QueueAttributes.DELAY_SECONDS),
         millis(attributes, QueueAttributes.MESSAGE_RETENTION_PERIOD),
         attributes.containsKey(QueueAttributes.FIFO_QUEUE),
-        redrive);
+        redrive,
+        attributes.containsKey(QueueAttributes.PAUSED_UNTIL),
+        backoff);
+  }
+
+  public boolean isDeleted() {
+    return name.name().startsWith(DELETED_PREFIX);
+  }
+
+  /** How long a receive hides a message that has had so many receives here, with this one. */
+  public long hiddenMillis(long visibilityMillis, int receives) {
+    return backoff == null ? visibilityMillis : backoff.hiddenMillis(visibilityMillis, receives);
   }
 
   /**

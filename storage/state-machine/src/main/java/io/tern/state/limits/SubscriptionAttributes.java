@@ -37,6 +37,9 @@ public final class SubscriptionAttributes {
   /** Where the subscriber reached the cluster. Callers can neither set nor see it. */
   public static final String BASE_URL = "tern:BaseUrl";
 
+  /** The wall clock until which deliveries wait. Callers can neither set nor see it. */
+  public static final String PAUSED_UNTIL = "tern:PausedUntil";
+
   public static final String SCOPE_ATTRIBUTES = "MessageAttributes";
   public static final String SCOPE_BODY = "MessageBody";
 

@@ -42,14 +42,16 @@ final class AttemptRules {
     List<Change> changes = new ArrayList<>();
     for (Delivery delivery : attempt.deliveries()) {
       Touched message = queue.touched(delivery.number());
-      if (message == null || !isAsGiven(message, delivery, attempt)) {
+      if (message == null || !isAsGiven(queue, message, delivery, attempt)) {
         return Rejections.of(ErrorCode.INVALID_PARAMETER_VALUE, NOT_RETRYABLE);
       }
       changes.add(
           new MessageHidden(
               queue.queue(),
               delivery.number(),
-              now + visibilityMillis,
+              command.visibilityMillis() == 0
+                  ? now
+                  : now + queue.settings().hiddenMillis(visibilityMillis, message.receivesHere()),
               delivery.receiveCount(),
               now,
               delivery.firstReceivedMillis(),
@@ -66,9 +68,13 @@ final class AttemptRules {
   }
 
   /** Neither received again, nor changed, nor visible again. */
-  private static boolean isAsGiven(Touched message, Delivery delivery, Attempt attempt) {
+  private static boolean isAsGiven(
+      QueueView queue, Touched message, Delivery delivery, Attempt attempt) {
+    long receivedAt = message.receivedAtMillis();
+    long hiddenMillis =
+        queue.settings().hiddenMillis(attempt.untilMillis() - receivedAt, message.receivesHere());
     return message.isHidden()
         && message.receiveCount() == delivery.receiveCount()
-        && message.visibleAtMillis() == attempt.untilMillis();
+        && message.visibleAtMillis() == receivedAt + hiddenMillis;
   }
 }

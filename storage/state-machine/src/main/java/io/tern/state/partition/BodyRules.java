@@ -1,11 +1,15 @@
 package io.tern.state.partition;
 
 import io.tern.state.Change;
+import io.tern.state.Decision;
 import io.tern.state.QueueId;
+import io.tern.state.Rejections;
 import io.tern.state.TopicChange.BodiesChecked;
 import io.tern.state.TopicChange.BodiesForgotten;
 import io.tern.state.TopicChange.BodiesFreed;
 import io.tern.state.TopicChange.PublishesForgotten;
+import io.tern.state.TopicCommand;
+import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.IndexLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueView;
@@ -38,6 +42,28 @@ final class BodyRules {
     if (state.topics().nextCheckMillis() <= now) {
       check(state, changes);
     }
+  }
+
+  /** The archive shares a body with the notifications of its partition, which must leave first. */
+  static Decision deleteArchived(PartitionView state, TopicCommand.DeleteArchived command) {
+    TopicView topic = state.topics().topic(command.topic());
+    BodyReferences references = state.sizes().bodies();
+    long number = command.number();
+    if (topic == null
+        || number < Math.max(topic.firstBody(), topic.archivedFrom(state.retentionMillis()))
+        || number >= topic.nextBody()
+        || references.isFreed(topic.topic(), number)) {
+      return Rejections.of(ErrorCode.RESOURCE_NOT_FOUND, "The archive has no such message.");
+    }
+    boolean isHeld =
+        references.isCounted(topic.topic(), number)
+            ? references.isReferenced(topic.topic(), number)
+            : topic.heldFrom(queue -> oldestNumber(state, queue)) <= number;
+    return isHeld || state.crossing().lowestBody(topic.topic()) <= number
+        ? Rejections.of(
+            ErrorCode.UNSUPPORTED_OPERATION,
+            "The message is still in a subscribed queue, or on its way to one. Delete it there first.")
+        : Decision.done(List.of(new BodiesFreed(topic.topic(), number, number)));
   }
 
   /** Goes on where the last look ended, as far as one tick may. */

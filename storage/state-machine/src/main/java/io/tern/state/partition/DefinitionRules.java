@@ -6,6 +6,7 @@ import io.tern.state.Change.QueueRemoved;
 import io.tern.state.QueueId;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.limits.QueueSettings;
+import io.tern.state.queue.MoveTask;
 import io.tern.state.queue.QueueView;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,8 +44,20 @@ final class DefinitionRules {
     if (install.version() > now(install.queue()).version()) {
       changes.add(new QueueInstalled(install.queue(), install.version(), install.settings()));
       decided.put(install.queue(), new Decided(install.version(), install.settings()));
+      if (install.settings().isDeleted()) {
+        cancelTask(held(install.queue()));
+      }
     }
     return true;
+  }
+
+  /** A task should not surprise whoever undeletes its queue. */
+  private void cancelTask(@Nullable QueueView queue) {
+    if (queue != null && !queue.tasks().isEmpty() && queue.tasks().getFirst().isRunning()) {
+      changes.add(
+          new Change.MoveTaskChanged(
+              queue.queue(), queue.tasks().getFirst().ended(MoveTask.Status.CANCELLED, "")));
+    }
   }
 
   boolean remove(QueueId queue) {
@@ -56,8 +69,14 @@ final class DefinitionRules {
     return true;
   }
 
-  /** The settings of a queue as the entries so far left it; null when it is not here. */
+  /** The settings of a queue as the entries so far left it; null when it is deleted or not here. */
   @Nullable QueueSettings settings(QueueId queue) {
+    QueueSettings settings = settingsEvenIfDeleted(queue);
+    return settings == null || settings.isDeleted() ? null : settings;
+  }
+
+  /** For a message that returns to its queue, and would otherwise be missing after an undelete. */
+  @Nullable QueueSettings settingsEvenIfDeleted(QueueId queue) {
     return now(queue).settings();
   }
 

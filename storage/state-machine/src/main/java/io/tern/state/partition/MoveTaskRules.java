@@ -18,6 +18,7 @@ import io.tern.state.crossing.MoveRoute;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.Candidate;
+import io.tern.state.queue.MoveFilter;
 import io.tern.state.queue.MoveTask;
 import io.tern.state.queue.QueueView;
 import io.tern.state.queue.Touched;
@@ -60,7 +61,7 @@ final class MoveTaskRules {
 
   /** Only one task runs at a time; a start that is repeated is answered like the first. */
   static Decision start(PartitionView state, StartMoveTask command) {
-    QueueView queue = state.queue(command.queue());
+    QueueView queue = state.liveQueue(command.queue());
     if (queue == null) {
       return Rejections.queueDoesNotExist();
     }
@@ -71,6 +72,8 @@ final class MoveTaskRules {
     if (!queue.tasks().isEmpty() && queue.tasks().getFirst().isRunning()) {
       return Rejections.of(ErrorCode.INVALID_PARAMETER_VALUE, MoveTask.ALREADY_RUNNING);
     }
+    MoveFilter filter = command.filter();
+    long lastNumber = queue.nextNumber() - 1;
     MoveTask task =
         new MoveTask(
             command.taskId(),
@@ -78,16 +81,19 @@ final class MoveTaskRules {
             command.perSecond(),
             MoveTask.Status.RUNNING,
             0,
-            queue.visible(),
-            queue.nextNumber() - 1,
+            queue.visible() + (filter == null ? 0L : (long) queue.inFlight() + queue.delayed()),
+            lastNumber,
             state.clock().wallMillis(),
-            "");
+            "",
+            filter == null
+                ? null
+                : filter.advanced(Math.min(queue.oldestNumber() - 1, lastNumber), 0, 0));
     return Decision.of(
         new MoveTaskStands(task, List.of()), List.of(new MoveTaskChanged(command.queue(), task)));
   }
 
   static Decision cancel(PartitionView state, CancelMoveTask command) {
-    QueueView queue = state.queue(command.queue());
+    QueueView queue = state.liveQueue(command.queue());
     MoveTask task = queue == null ? null : find(queue, command.taskId());
     if (task == null) {
       return Rejections.of(ErrorCode.RESOURCE_NOT_FOUND, "Task does not exist.");
@@ -103,7 +109,7 @@ final class MoveTaskRules {
   }
 
   static Decision advance(PartitionView state, AdvanceMoveTask command) {
-    QueueView queue = state.queue(command.queue());
+    QueueView queue = state.liveQueue(command.queue());
     if (queue == null) {
       return Rejections.queueDoesNotExist();
     }
@@ -111,7 +117,7 @@ final class MoveTaskRules {
     if (task == null) {
       return Rejections.of(ErrorCode.RESOURCE_NOT_FOUND, "Task does not exist.");
     }
-    return task.isRunning()
+    return task.isRunning() && task.filter() == null
         ? new MoveTaskRules(state, queue, task, command.routes()).step(command.maxMessages())
         : Decision.reply(new MoveTaskStands(task, List.of()));
   }

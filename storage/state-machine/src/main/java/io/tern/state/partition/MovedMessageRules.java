@@ -54,7 +54,10 @@ final class MovedMessageRules {
   /** Takes the message; false when it would have to go back and the outbox takes no more. */
   boolean take(MovedMessage moved) {
     ParkedMessage parked = moved.parked();
-    QueueSettings settings = definitions.settings(parked.target());
+    QueueSettings settings =
+        parked.reason() == MoveReason.RETURN
+            ? definitions.settingsEvenIfDeleted(parked.target())
+            : definitions.settings(parked.target());
     if (settings == null) {
       return missed(moved);
     }

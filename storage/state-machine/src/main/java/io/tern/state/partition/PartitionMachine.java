@@ -116,6 +116,7 @@ public final class PartitionMachine implements ReplicatedMachine {
       case TopicCommand.AdvanceReplay c -> ReplayRules.advance(state, c);
       case TopicCommand.AdvanceBroadcast c -> BroadcastRules.advance(state, c);
       case TopicCommand.InspectTopic c -> TopicRules.inspect(state, c);
+      case TopicCommand.DeleteArchived c -> BodyRules.deleteArchived(state, c);
       case Command.AcceptDeliveries c -> CrossingRules.accept(state, services, c);
       case Command.SettleOutbox c -> OutboxRules.settle(state.crossing(), c);
       case Command.Tick _ -> TimeRules.tick(state).withSteps(services.ticks());
@@ -233,6 +234,12 @@ public final class PartitionMachine implements ReplicatedMachine {
   /** What is known here of the topic, for reading between entries; null when nothing is. */
   public @Nullable TopicView topic(TopicId topic) {
     return state.topics().topic(topic);
+  }
+
+  /** The number at which the topic's archive begins; the greatest long if there is none. */
+  public long firstArchived(TopicId topic) {
+    TopicView known = topic(topic);
+    return known == null ? Long.MAX_VALUE : known.archivedFrom(state.retentionMillis());
   }
 
   /** Queue time when the next hidden message of any queue becomes visible. */

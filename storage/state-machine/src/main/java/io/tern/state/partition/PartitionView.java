@@ -37,6 +37,12 @@ public interface PartitionView {
   /** The queue, or null when this partition does not hold it. */
   @Nullable QueueView queue(QueueId queue);
 
+  /** The same for clients, to whom a queue that is only kept for an undelete is gone. */
+  default @Nullable QueueView liveQueue(QueueId queue) {
+    QueueView held = queue(queue);
+    return held == null || held.settings().isDeleted() ? null : held;
+  }
+
   /** The queues with expired messages, the longest expired first, at most so many. */
   List<QueueView> queuesWithExpired(int limit);
 

@@ -41,6 +41,10 @@ final class ReceiveRules {
   private final QueueView queue;
   private final long visibilityMillis;
   private final boolean keepsDeadLetters;
+
+  /** A receive that asks for no visibility timeout only looks, so no backoff applies. */
+  private final boolean onlyLooks;
+
   private final List<Change> changes;
   private final List<Delivery> deliveries;
 
@@ -54,6 +58,7 @@ final class ReceiveRules {
     this.state = state;
     this.queue = queue;
     this.keepsDeadLetters = command.keepsDeadLetters();
+    this.onlyLooks = command.visibilityMillis() == 0;
     this.changes = new ArrayList<>(max);
     this.deliveries = new ArrayList<>(max);
     this.visibilityMillis =
@@ -63,9 +68,12 @@ final class ReceiveRules {
   }
 
   static Decision receive(PartitionView state, ReceiveMessages command) {
-    QueueView queue = state.queue(command.queue());
+    QueueView queue = state.liveQueue(command.queue());
     if (queue == null) {
       return Rejections.queueDoesNotExist();
+    }
+    if (queue.settings().isPaused()) {
+      return NOTHING;
     }
     boolean fifo = queue.settings().fifo();
     if (fifo && !command.attemptId().isEmpty()) {
@@ -227,10 +235,11 @@ final class ReceiveRules {
   private MessageHidden hide(Candidate candidate, @Nullable Touched before) {
     long now = state.clock().queueMillis();
     long firstReceived = before == null ? 0 : before.firstReceivedMillis();
+    int receives = before == null ? 1 : before.receivesHere() + 1;
     return new MessageHidden(
         queue.queue(),
         candidate.number(),
-        now + visibilityMillis,
+        onlyLooks ? now : now + queue.settings().hiddenMillis(visibilityMillis, receives),
         before == null ? 1 : before.receiveCount() + 1,
         now,
         firstReceived == 0 ? state.clock().wallMillis() : firstReceived,

@@ -25,7 +25,7 @@ final class SendRules {
   private SendRules() {}
 
   static Decision send(PartitionView state, SendMessage command) {
-    QueueView queue = state.queue(command.queue());
+    QueueView queue = state.liveQueue(command.queue());
     if (queue == null) {
       return Rejections.queueDoesNotExist();
     }

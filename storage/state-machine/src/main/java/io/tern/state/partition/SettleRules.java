@@ -44,7 +44,7 @@ final class SettleRules {
   private SettleRules() {}
 
   static Decision delete(PartitionView state, DeleteMessage command) {
-    QueueView queue = state.queue(command.queue());
+    QueueView queue = state.liveQueue(command.queue());
     if (queue == null) {
       return Rejections.queueDoesNotExist();
     }
@@ -68,7 +68,7 @@ final class SettleRules {
 
   /** Like a delete, but that the message goes on to the target. It arrives as a new one there. */
   static Decision giveUp(PartitionView state, GiveUpMessage command) {
-    QueueView queue = state.queue(command.queue());
+    QueueView queue = state.liveQueue(command.queue());
     if (queue == null) {
       return Rejections.queueDoesNotExist();
     }
@@ -102,7 +102,7 @@ final class SettleRules {
   }
 
   static Decision changeVisibility(PartitionView state, ChangeVisibility command) {
-    QueueView queue = state.queue(command.queue());
+    QueueView queue = state.liveQueue(command.queue());
     if (queue == null) {
       return Rejections.queueDoesNotExist();
     }
@@ -138,7 +138,7 @@ final class SettleRules {
   }
 
   static Decision purge(PartitionView state, PurgeQueue command) {
-    QueueView queue = state.queue(command.queue());
+    QueueView queue = state.liveQueue(command.queue());
     if (queue == null) {
       return Rejections.queueDoesNotExist();
     }

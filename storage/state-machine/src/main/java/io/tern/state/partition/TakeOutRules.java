@@ -10,6 +10,8 @@ import io.tern.state.Decision;
 import io.tern.state.MoveTarget;
 import io.tern.state.Rejections;
 import io.tern.state.Reply;
+import io.tern.state.queue.MoveFilter;
+import io.tern.state.queue.MoveTask;
 import io.tern.state.queue.QueueView;
 import io.tern.state.queue.Touched;
 import java.util.ArrayList;
@@ -42,16 +44,56 @@ final class TakeOutRules {
   }
 
   static Decision takeOut(PartitionView state, Command.TakeOut command) {
-    QueueView queue = state.queue(command.queue());
+    QueueView queue = state.liveQueue(command.queue());
     if (queue == null) {
       return Rejections.queueDoesNotExist();
     }
     TakeOutRules rules = new TakeOutRules(state, queue, command);
-    List<Fate> fates = new ArrayList<>();
-    for (ChosenMessage message : command.messages()) {
-      fates.add(rules.decide(message));
+    MoveFilter.Step step = command.step();
+    return step == null
+        ? rules.decision(command.messages().stream().map(rules::decide).toList())
+        : rules.advance(step);
+  }
+
+  private Decision decision(List<Fate> fates) {
+    return new Decision(new Reply.TakenOut(fates), changes, parking.effects());
+  }
+
+  /** A task's step ends before the first message that must wait, so that none overtakes it. */
+  private Decision advance(MoveFilter.Step step) {
+    MoveTask task = MoveTaskRules.find(queue, step.taskId());
+    MoveFilter filter = task == null || !task.isRunning() ? null : task.filter();
+    if (task == null || filter == null || filter.cursor() != step.after()) {
+      return Decision.reply(new Reply.Outdated());
     }
-    return new Decision(new Reply.TakenOut(fates), rules.changes, rules.parking.effects());
+    List<Fate> fates =
+        command.messages().stream().map(this::decide).takeWhile(fate -> !mustWait(fate)).toList();
+    boolean isWhole = fates.size() == command.messages().size();
+    long cursor = isWhole ? step.upTo() : command.messages().get(fates.size()).number() - 1;
+    long skipped =
+        fates.stream().filter(fate -> fate != Fate.TAKEN && fate != Fate.GONE).count()
+            + step.withoutDestination().stream().filter(number -> number <= cursor).count();
+    MoveTask next =
+        task.advanced(
+            taken.size(),
+            filter.advanced(cursor, isWhole ? step.lookedAt() : fates.size(), skipped));
+    if (!step.failure().isEmpty()) {
+      next = next.ended(MoveTask.Status.FAILED, step.failure());
+    } else if (cursor >= task.lastNumber()) {
+      next = next.ended(MoveTask.Status.COMPLETED, "");
+    }
+    if (!next.equals(task)) {
+      changes.add(new Change.MoveTaskChanged(queue.queue(), next));
+    }
+    return decision(fates);
+  }
+
+  private boolean mustWait(Fate fate) {
+    return switch (fate) {
+      case TAKEN, GONE -> false;
+      case IN_FLIGHT, DELAYED, GROUP_LOCKED -> queue.settings().fifo();
+      case OUTBOX_FULL, ENTRY_FULL -> true;
+    };
   }
 
   private Fate decide(ChosenMessage message) {
@@ -118,8 +160,9 @@ final class TakeOutRules {
   }
 
   private @Nullable Change park(long number, MoveTarget target) {
+    MoveFilter.Step step = command.step();
     return command.recordsSource()
         ? parking.setAside(queue, number, target)
-        : parking.redrive(queue, number, target, "");
+        : parking.redrive(queue, number, target, step == null ? "" : step.taskId());
   }
 }

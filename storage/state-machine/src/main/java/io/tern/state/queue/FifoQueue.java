@@ -164,7 +164,7 @@ public final class FifoQueue extends MessageQueue {
         inFlight(),
         delayed(),
         nextVisibleAtMillis(),
-        inFlight() >= Limits.IN_FLIGHT_MESSAGES ? 0 : available.size(),
+        inFlight() >= Limits.IN_FLIGHT_MESSAGES || settings().isPaused() ? 0 : available.size(),
         returned(),
         false,
         groupsInFlight,

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastNumber messages above this number came later and are left alone
  * @param startedMillis wall clock
  * @param failureReason empty unless it failed
+ * @param filter null if the task takes every message
  */
 public record MoveTask(
     String taskId,
@@ -23,7 +24,31 @@ public record MoveTask(
     long toMove,
     long lastNumber,
     long startedMillis,
-    String failureReason) {
+    String failureReason,
+    @Nullable MoveFilter filter) {
+
+  public MoveTask(
+      String taskId,
+      @Nullable MoveTarget destination,
+      int perSecond,
+      Status status,
+      long moved,
+      long toMove,
+      long lastNumber,
+      long startedMillis,
+      String failureReason) {
+    this(
+        taskId,
+        destination,
+        perSecond,
+        status,
+        moved,
+        toMove,
+        lastNumber,
+        startedMillis,
+        failureReason,
+        null);
+  }
 
   /** The reason when a destination is not there; the code that AWS names. */
   public static final String NO_DESTINATION = "AWS.SimpleQueueService.NonExistentQueue";
@@ -50,12 +75,17 @@ public record MoveTask(
 
   /** The same task with so many more messages moved. */
   public MoveTask advanced(long more) {
-    return with(status, moved + more, failureReason);
+    return advanced(more, filter);
+  }
+
+  /** The same, with the filter as it stands after them. */
+  public MoveTask advanced(long more, @Nullable MoveFilter next) {
+    return with(status, moved + more, failureReason, next);
   }
 
   /** The same task at its end. */
   public MoveTask ended(Status end, String reason) {
-    return with(end, moved, reason);
+    return with(end, moved, reason, filter == null ? null : filter.withoutSearch());
   }
 
   /** The same task in two parts of a queue, as one: it runs while any part of it does. */
@@ -74,10 +104,14 @@ public record MoveTask(
         toMove + other.toMove,
         lastNumber,
         Math.min(startedMillis, other.startedMillis),
-        failureReason.isEmpty() ? other.failureReason : failureReason);
+        failureReason.isEmpty() ? other.failureReason : failureReason,
+        filter == null || other.filter == null
+            ? filter
+            : filter.advanced(filter.cursor(), other.filter.lookedAt(), other.filter.skipped()));
   }
 
-  private MoveTask with(Status newStatus, long newMoved, String reason) {
+  private MoveTask with(
+      Status newStatus, long newMoved, String reason, @Nullable MoveFilter newFilter) {
     return new MoveTask(
         taskId,
         destination,
@@ -87,6 +121,7 @@ public record MoveTask(
         toMove,
         lastNumber,
         startedMillis,
-        reason);
+        reason,
+        newFilter);
   }
 }

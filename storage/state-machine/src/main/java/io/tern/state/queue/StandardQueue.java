@@ -97,7 +97,8 @@ public final class StandardQueue extends MessageQueue {
 
   @Override
   public QueueGauge gauge(long nowMillis, long retentionClockMillis) {
-    boolean overLimit = inFlight() >= settings().mostInFlight();
+    boolean isPaused = settings().isPaused();
+    boolean overLimit = !isPaused && inFlight() >= settings().mostInFlight();
     return new QueueGauge(
         queue(),
         version(),
@@ -105,7 +106,7 @@ public final class StandardQueue extends MessageQueue {
         inFlight(),
         delayed(),
         nextVisibleAtMillis(),
-        overLimit ? 0 : visible(),
+        overLimit || isPaused ? 0 : visible(),
         returned(),
         overLimit,
         0,

@@ -60,6 +60,10 @@ public final class BodyReferences {
         && (range == null || range.value() > body);
   }
 
+  public boolean isReferenced(TopicId topic, long body) {
+    return counts.get(topic.number(), body) != null;
+  }
+
   /** The lowest counted body that a message refers to, or the greatest long. */
   public long firstReferenced(TopicId topic) {
     PagedMap.Entry<Count> first = counts.firstOf(topic.number(), 0);

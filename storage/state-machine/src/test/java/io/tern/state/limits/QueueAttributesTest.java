@@ -48,13 +48,13 @@ class QueueAttributesTest {
   void settingsAreInMilliseconds() {
     TreeMap<String, String> stored = new TreeMap<>();
     QueueName name = new QueueName("000000000000", "orders");
-    assertThat(QueueSettings.of(name, stored, null))
+    assertThat(QueueSettings.of(name, stored, null, null))
         .isEqualTo(new QueueSettings(name, 30_000, 0, 345_600_000, false, null));
     stored.put(QueueAttributes.VISIBILITY_TIMEOUT, "0");
     stored.put(QueueAttributes.DELAY_SECONDS, "900");
     stored.put(QueueAttributes.MESSAGE_RETENTION_PERIOD, "60");
     stored.put(QueueAttributes.FIFO_QUEUE, "true");
-    assertThat(QueueSettings.of(name, stored, null))
+    assertThat(QueueSettings.of(name, stored, null, null))
         .isEqualTo(new QueueSettings(name, 0, 900_000, 60_000, true, null));
   }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tern.state.Bytes;
 import io.tern.state.ChosenMessage;
 import io.tern.state.Command;
+import io.tern.state.ControlCommand;
 import io.tern.state.LayoutCommand;
 import io.tern.state.MessageId;
 import io.tern.state.MoveTarget;
@@ -19,6 +20,7 @@ import io.tern.state.limits.Limits;
 import io.tern.state.limits.QueueAttributes;
 import io.tern.state.limits.QueueSettings;
 import io.tern.state.queue.Deduplication;
+import io.tern.state.queue.MoveFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +58,7 @@ final class Commands {
     return switch (line.word(0)) {
       case "initialize", "create", "set", "delete-queue", "tag", "untag", "replace-policy" ->
           PartitionId.CATALOGUE;
-      case "move", "pin", "report" -> PartitionId.CATALOGUE;
+      case "move", "pin", "report", "pause", "keep", "undelete", "erase" -> PartitionId.CATALOGUE;
       case "tick", "settle", "next-tick" ->
           line.words().contains("catalogue")
               ? PartitionId.CATALOGUE
@@ -79,6 +81,13 @@ final class Commands {
       case "start-task", "advance-task", "cancel-task" -> ofTasks(line);
       case "take-out" -> takeOut(line);
       case "move", "pin", "report" -> ofLayout(line);
+      case "pause" ->
+          new ControlCommand.PauseQueue(
+              queueOf(line), line.millis("for", ControlCommand.INDEFINITELY));
+      case "keep" -> new ControlCommand.DeleteAndKeep(queueOf(line), 1);
+      case "undelete" ->
+          new ControlCommand.UndeleteQueue(queueOf(line), line.text("as", line.word(1)));
+      case "erase" -> new ControlCommand.EraseQueue(queueOf(line));
       case "publish", "give-up", "advance-replay", "inspect" -> topics.command(line);
       case "initialize", "create", "set", "delete-queue", "tag", "untag", "replace-policy" ->
           ofDefinitions(line);
@@ -144,7 +153,13 @@ final class Commands {
     return switch (line.word(0)) {
       case "start-task" ->
           new Command.StartMoveTask(
-              queueOf(line), line.word(2), destination(line), line.number("rate", 0));
+              queueOf(line),
+              line.word(2),
+              destination(line),
+              line.number("rate", 0),
+              line.text("filter", "").isEmpty()
+                  ? null
+                  : new MoveFilter(Bytes.EMPTY, destination(line) == null, false, false, 0, 0, 0));
       case "advance-task" ->
           new Command.AdvanceMoveTask(
               queueOf(line), line.word(2), line.number("max", Limits.MOVES_PER_STEP), routes(line));
@@ -162,7 +177,16 @@ final class Commands {
             .map(parts -> new ChosenMessage(Long.parseLong(parts[0]), parts[1], destination(line)))
             .toList(),
         line.text("held", "").equals("yes"),
-        line.text("source", "").equals("yes"));
+        line.text("source", "").equals("yes"),
+        line.text("task", "").isEmpty()
+            ? null
+            : new MoveFilter.Step(
+                line.text("task", ""),
+                line.number("after", 0),
+                line.number("upto", 0),
+                0,
+                List.of(),
+                ""));
   }
 
   private @Nullable MoveTarget destination(Line line) {
@@ -232,7 +256,7 @@ final class Commands {
   static SortedMap<String, String> tags(List<String> pairs) {
     TreeMap<String, String> tags = new TreeMap<>();
     for (String pair : pairs) {
-      int colon = pair.indexOf(':');
+      int colon = pair.lastIndexOf(':');
       tags.put(pair.substring(0, colon), pair.substring(colon + 1));
     }
     return tags;

@@ -11,6 +11,7 @@ import io.tern.state.Reply;
 import io.tern.state.TopicChange;
 import io.tern.state.TopicDefinitionChange;
 import io.tern.state.TopicReply;
+import io.tern.state.catalogue.DeletedQueue;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.crossing.Crossing;
 import io.tern.state.crossing.ServiceCrossing;
@@ -139,7 +140,9 @@ final class Telling {
   }
 
   private String defined(QueueDefinition definition) {
-    names.name(definition.queue(), definition.name().name());
+    if (!DeletedQueue.isDeleted(definition)) {
+      names.name(definition.queue(), definition.name().name());
+    }
     return "defined "
         + queue(definition.queue())
         + " v"
@@ -192,6 +195,9 @@ final class Telling {
         + task.moved()
         + " of "
         + task.toMove()
+        + (task.filter() == null
+            ? ""
+            : " cursor=" + task.filter().cursor() + " skipped=" + task.filter().skipped())
         + (task.failureReason().isEmpty() ? "" : " because " + task.failureReason());
   }
 
@@ -252,7 +258,10 @@ final class Telling {
         + Line.duration(settings.delayMillis())
         + " retention="
         + Line.duration(settings.retentionMillis())
-        + redrive(settings.redrive());
+        + redrive(settings.redrive())
+        + (settings.isPaused() ? " paused" : "")
+        + (settings.isDeleted() ? " deleted" : "")
+        + (settings.backoff() == null ? "" : " backoff");
   }
 
   private String redrive(QueueSettings.@Nullable Redrive redrive) {

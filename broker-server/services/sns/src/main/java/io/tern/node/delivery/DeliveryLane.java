@@ -10,6 +10,7 @@ import io.tern.node.queues.ReceivedNotification;
 import io.tern.proto.peer.DeliveryReading;
 import io.tern.state.QueueId;
 import io.tern.state.Reply;
+import io.tern.state.limits.ControlLimits;
 import io.tern.state.limits.Limits;
 import io.tern.state.queue.QueueGauge;
 import java.util.ArrayList;
@@ -29,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeliveryLane {
   private static final long AFTER_NOTHING_MILLIS = 500;
+
+  /** A pause ends by the wall clock, which may be set meanwhile. */
+  private static final long LONGEST_ALARM_MILLIS = 60_000;
+
   private static final Outcome TOO_MANY =
       new Outcome.Refused(0, "too many deliveries are pending for this subscription");
 
@@ -112,6 +117,11 @@ final class DeliveryLane {
     if (known == null || (known.visible() == 0 && known.nextVisibleAtMillis() == Long.MAX_VALUE)) {
       return TimedWork.NEVER;
     }
+    if (pausedMillis() > 0) {
+      return pausedMillis() > ControlLimits.PAUSE_SECONDS * 1_000
+          ? TimedWork.NEVER
+          : pausedMillis();
+    }
     long hiddenMillis =
         known.visible() > 0 ? 0 : known.nextVisibleAtMillis() - queues.queueMillis();
     long throttledMillis = throttle.dueInMillis(ports.clock().monotonicNanos());
@@ -156,6 +166,11 @@ final class DeliveryLane {
         setAlarm(RestorePause.LOOK_MILLIS);
         return;
       }
+      if (pausedMillis() > 0) {
+        var _ = meters(to);
+        setAlarm(Math.min(pausedMillis(), LONGEST_ALARM_MILLIS));
+        return;
+      }
       long tooMany = backlog() - ports.mostWaiting();
       sheds =
           tooMany > 0
@@ -181,6 +196,13 @@ final class DeliveryLane {
     } else {
       memory.receive(to, taken, messages -> received(to, taken, messages));
     }
+  }
+
+  /** How much longer somebody has paused the subscription. */
+  private long pausedMillis() {
+    DeliveryTarget to = target;
+    long now = ports.clock().wallMillis();
+    return to == null ? 0 : Math.max(0, to.subscription().pausedUntilMillis(now) - now);
   }
 
   /** Too many are waiting: the oldest move to the dead-letter queue without another attempt. */

@@ -1,5 +1,6 @@
 package io.tern.node.sns;
 
+import com.google.protobuf.Message;
 import io.tern.node.access.QueuePermissions;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
@@ -41,6 +42,7 @@ import io.tern.topics.envelope.SubscriptionArns;
 import io.tern.topics.policy.Protocol;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -183,7 +185,13 @@ public final class SnsService implements Service {
     return List.of(
         signingKeys,
         new TopicComponent(matcher, matching, matcher, metrics::dropped, mirror.keyring()),
-        deliveries);
+        deliveries,
+        new ArchiveSearch(node));
+  }
+
+  @Override
+  public Map<String, String> auditFields(Message request) {
+    return TopicControlApi.auditFields(request);
   }
 
   @Override

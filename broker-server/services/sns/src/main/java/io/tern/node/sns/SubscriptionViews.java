@@ -26,6 +26,7 @@ final class SubscriptionViews {
     SortedMap<String, String> all = new TreeMap<>(subscription.attributes());
     all.remove(SubscriptionAttributes.BASE_URL);
     all.remove(SubscriptionAttributes.CHOSEN_ID);
+    all.remove(SubscriptionAttributes.PAUSED_UNTIL);
     if (all.containsKey(SubscriptionAttributeChecks.FILTER_POLICY)) {
       all.putIfAbsent(
           SubscriptionAttributeChecks.FILTER_POLICY_SCOPE,

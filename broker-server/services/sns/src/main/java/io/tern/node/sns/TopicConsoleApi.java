@@ -67,12 +67,13 @@ public final class TopicConsoleApi {
         new TopicDirectory(ports.mirror(), ports.barrier(), new SubscriptionArns(sealingKey));
     StoredFilters filters = new StoredFilters();
     Function<Caller, VisibleTopics> sights =
-        caller -> new VisibleTopics(caller, ports.authorizer(), directory, filters);
+        caller -> new VisibleTopics(caller, ports.authorizer(), directory, filters, ports.clock());
     OperationHandlers table = new OperationHandlers(OperationTable.TERN);
     new TopicStatsApi(ports, directory, sights).addTo(table);
     new TestPublishApi(ports, directory, sights).addTo(table);
     new TopologyApi(ports, directory, sights).addTo(table);
     new RecipientApi(ports, directory).addTo(table);
+    new TopicControlApi(ports, directory).addTo(table);
     return table;
   }
 }

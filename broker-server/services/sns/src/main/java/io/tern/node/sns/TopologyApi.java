@@ -2,6 +2,7 @@ package io.tern.node.sns;
 
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
+import io.tern.node.api.Pauses;
 import io.tern.node.sns.TopologyWalk.Found;
 import io.tern.proto.console.GetTopologyRequest;
 import io.tern.proto.console.GetTopologyResult;
@@ -18,6 +19,7 @@ import io.tern.state.TopicName;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
+import io.tern.state.limits.Limits;
 import io.tern.state.limits.TopologyLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** GetTopology: what {@link TopologyWalk} finds, with the figures of each place. */
@@ -153,7 +156,15 @@ record TopologyApi(
       if (figures.getUnconfirmed()) {
         return place.setCount(0).setSeverity(Severity.LOOK).setNote("pending confirmation");
       }
-      if (figures.getFailing()) {
+      if (figures.hasPause()) {
+        place
+            .setSeverity(Severity.LOOK)
+            .setNote(
+                Pauses.words(figures.getPause())
+                    + "; a delivery expires after waiting for "
+                    + TimeUnit.MILLISECONDS.toDays(Limits.DELIVERY_RETENTION_MILLIS)
+                    + " days");
+      } else if (figures.getFailing()) {
         place.setSeverity(Severity.LOOK).setNote(figures.getLastFailure());
       }
       return figures.hasWaiting() ? place.setCount(figures.getWaiting()) : place;

@@ -2,8 +2,10 @@ package io.tern.node.sns;
 
 import io.tern.node.access.AccessRequest;
 import io.tern.node.api.Caller;
+import io.tern.node.api.Pauses;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.SubscriptionMirror;
+import io.tern.node.config.WallClock;
 import io.tern.proto.console.RecipientFailure;
 import io.tern.proto.console.ResourceRoute;
 import io.tern.proto.console.SubscriptionFigures;
@@ -38,6 +40,7 @@ final class VisibleTopics {
   private final Caller caller;
   private final RequestAuthorizer authorizer;
   private final TopicDirectory directory;
+  private final WallClock clock;
   private final StoredFilters filters;
   private final Map<Asked, Boolean> answers = new HashMap<>();
   private final boolean listsQueues;
@@ -46,7 +49,9 @@ final class VisibleTopics {
       Caller caller,
       RequestAuthorizer authorizer,
       TopicDirectory directory,
-      StoredFilters filters) {
+      StoredFilters filters,
+      WallClock clock) {
+    this.clock = clock;
     this.caller = caller;
     this.authorizer = authorizer;
     this.directory = directory;
@@ -174,6 +179,7 @@ final class VisibleTopics {
     figures
         .setFilter(filters.words(subscription))
         .setRaw(SubscriptionAttributes.isRaw(subscription.attributes()));
+    Pauses.until(subscription.pausedUntilMillis(clock.wallMillis())).ifPresent(figures::setPause);
     deadLetters(topic, subscription)
         .ifPresent(queue ->
             figures

@@ -20,7 +20,6 @@ import io.tern.proto.trace.TracedCopy;
 import io.tern.protocols.MessageSearch;
 import io.tern.state.Arn;
 import io.tern.state.PartitionId;
-import io.tern.state.limits.BrowseLimits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -54,11 +53,7 @@ final class TraceCall {
     this.node = node;
     this.scope = scope;
     this.id =
-        new MessageSearch(
-                request.getMessageId().length() > BrowseLimits.SEARCH_CHARACTERS
-                    ? ""
-                    : request.getMessageId().strip())
-            .id()
+        MessageSearch.id(request.getMessageId())
             .orElseThrow(() ->
                 Replies.invalid(
                     "The message ID must be a UUID, as SendMessage, Publish and PutEvents return it."));

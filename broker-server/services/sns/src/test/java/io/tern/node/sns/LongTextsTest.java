@@ -252,7 +252,8 @@ class LongTextsTest {
             new ResourceSamples(),
             new MemoryShare(1 << 20),
             LedCatalogue.SEALING_KEY,
-            true)
+            true,
+            false)
         .table()
         .and(
             SnsApi.table(

@@ -10,6 +10,7 @@ import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.TestCaller;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.TernConfig;
+import io.tern.node.config.WallClock;
 import io.tern.node.sns.TopologyWalk.Found;
 import io.tern.node.sqs.QueueResolver;
 import io.tern.state.AppliedEntry;
@@ -108,7 +109,9 @@ class TopologyWalkTest {
         new TopicDirectory(mirror, barrier, new SubscriptionArns(TestAccess.SEALING_KEY));
     Caller caller = TestCaller.signed();
     return new TopologyWalk(
-        mirror, caller, new VisibleTopics(caller, authorizer, topics, new StoredFilters()));
+        mirror,
+        caller,
+        new VisibleTopics(caller, authorizer, topics, new StoredFilters(), WallClock.system()));
   }
 
   private static QueueName name(String queue) {

@@ -13,9 +13,15 @@ import io.tern.node.raft.disk.DiskReserve;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.backlog.BacklogReport;
 import io.tern.proto.backlog.Headroom;
+import io.tern.state.Command;
+import io.tern.state.ControlCommand;
 import io.tern.state.PartitionId;
+import io.tern.state.catalogue.DeletedQueue;
 import io.tern.state.limits.BacklogLimits;
+import io.tern.state.limits.ControlLimits;
 import io.tern.state.limits.StatsLimits;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -49,6 +55,7 @@ public final class BacklogMonitor implements LeaderComponent {
   private final RecentRounds<PartitionId, BacklogReport> reports = new RecentRounds<>();
   private final Set<PartitionId> asked = ConcurrentHashMap.newKeySet();
   private int turn;
+  private CompletableFuture<?> erasing = CompletableFuture.completedFuture(null);
   private volatile Throttles throttles = Throttles.NONE;
 
   public BacklogMonitor(NodeContext node) {
@@ -127,6 +134,29 @@ public final class BacklogMonitor implements LeaderComponent {
     throttles =
         new Throttles(
             reports.endRound(), account -> MaximumSize.bytesOfAccount(node.mirror(), account) > 0);
+    if (!throttles.isEmpty() && erasing.isDone()) {
+      node.router().term(PartitionId.CATALOGUE).ifPresent(this::eraseDeletedQueues);
+    }
+  }
+
+  private void eraseDeletedQueues(LeaderTerm catalogue) {
+    List<Command> erasures = new ArrayList<>();
+    node.mirror()
+        .stoppedQueues()
+        .deleted()
+        .filter(each -> throttles.needsRoomOf(each.definition().name().account()))
+        .sorted(Comparator.comparingLong(DeletedQueue::messages).reversed())
+        .limit(ControlLimits.DUE_QUEUES)
+        .forEach(each -> {
+          LOG.warn(
+              "erasing a deleted queue early, because space is short account={} queue={}",
+              each.definition().name().account(),
+              each.name());
+          erasures.add(new ControlCommand.EraseQueue(each.definition().queue()));
+        });
+    if (!erasures.isEmpty()) {
+      erasing = catalogue.execute(erasures);
+    }
   }
 
   private void measure(LeaderTerm term, Headroom own) {

@@ -127,6 +127,10 @@ final class Browse {
     if (!isSought(row, content)) {
       return;
     }
+    if (call.getCountOnly()) {
+      answer.setMatches(answer.getMatches() + 1);
+      return;
+    }
     StoredMessage shown =
         call.getPreviewBytes() == 0 ? stored : MessageBodies.with(stored, preview(content));
     foundBytes += shown.content().bytes();
@@ -150,8 +154,15 @@ final class Browse {
   }
 
   private boolean isSought(PeekedRow row, MessageContent content) {
-    return search.finds(content, row.message().group())
-        || search.id().filter(id -> Origins.includes(origin(row, content), id)).isPresent();
+    long sentMillis =
+        content.getFirstSentMillis() > 0
+            ? content.getFirstSentMillis()
+            : row.message().sentMillis();
+    return search.finds(
+        content,
+        row.message().group(),
+        sentMillis,
+        id -> Origins.includes(origin(row, content), id));
   }
 
   private MessageOrigin origin(PeekedRow row, MessageContent content) {

@@ -1,5 +1,6 @@
 package io.tern.node.queues;
 
+import io.tern.disk.MoveCodec;
 import io.tern.proto.peer.PeerMoveTask;
 import io.tern.proto.peer.PeerQueueName;
 import io.tern.state.MoveTarget;
@@ -23,6 +24,9 @@ final class MoveTaskCodec {
             .setLastNumber(task.lastNumber())
             .setStartedMillis(task.startedMillis())
             .setFailureReason(task.failureReason());
+    if (task.filter() != null) {
+      told.setFilter(MoveCodec.filter(task.filter()));
+    }
     MoveTarget destination = task.destination();
     if (destination != null) {
       told.getDestinationBuilder()
@@ -48,7 +52,8 @@ final class MoveTaskCodec {
         told.getToMove(),
         told.getLastNumber(),
         told.getStartedMillis(),
-        told.getFailureReason());
+        told.getFailureReason(),
+        told.hasFilter() ? MoveCodec.filter(told.getFilter()) : null);
   }
 
   static PeerQueueName name(QueueName name) {

@@ -2,6 +2,7 @@ package io.tern.node.queues;
 
 import io.tern.node.partition.Scheduler;
 import io.tern.state.Change.MoveTaskChanged;
+import io.tern.state.ChosenMessage;
 import io.tern.state.Command;
 import io.tern.state.EntryTime;
 import io.tern.state.MoveTarget;
@@ -12,6 +13,7 @@ import io.tern.state.Reply;
 import io.tern.state.crossing.MoveRoute;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
+import io.tern.state.queue.MoveTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +37,13 @@ import org.slf4j.LoggerFactory;
 final class MoveTaskDriver {
   private static final Logger LOG = LoggerFactory.getLogger(MoveTaskDriver.class);
 
+  /** See {@link FilteredSteps#next}. */
+  @FunctionalInterface
+  interface Search {
+    CompletableFuture<Command.TakeOut> next(QueueId queue, MoveTask task, int most);
+  }
+
+  private final Search search;
   private final Function<Command.QueueCommand, CompletableFuture<Reply>> submit;
   private final ToIntFunction<PartitionId> backlog;
   private final QueueRoutes routes;
@@ -50,7 +60,9 @@ final class MoveTaskDriver {
       ToIntFunction<PartitionId> backlog,
       QueueRoutes routes,
       Supplier<EntryTime> clock,
-      Scheduler alarm) {
+      Scheduler alarm,
+      Search search) {
+    this.search = search;
     this.submit = submit;
     this.backlog = backlog;
     this.routes = routes;
@@ -66,7 +78,9 @@ final class MoveTaskDriver {
       if (isKnown) {
         runs.remove(change.queue());
       }
-    } else if (!isKnown && !closed) {
+    } else if (known != null && isKnown) {
+      known.stands(change.task());
+    } else if (!closed) {
       MoveTaskRun run = new MoveTaskRun(change.queue(), change.task(), clock.get().queueMillis());
       runs.put(change.queue(), run);
       later(run, 0);
@@ -106,6 +120,8 @@ final class MoveTaskDriver {
       send(run, new Command.CancelMoveTask(run.queue(), run.taskId()));
     } else if (run.allowed(now.queueMillis()) == 0) {
       later(run, run.paceMillis());
+    } else if (run.task().filter() != null) {
+      searchNext(run, run.allowed(now.queueMillis()));
     } else {
       List<MoveRoute> found = resolve(run);
       if (found.stream().anyMatch(route -> !run.expects(route.target()))) {
@@ -113,6 +129,34 @@ final class MoveTaskDriver {
       } else {
         advance(run, found);
       }
+    }
+  }
+
+  private void searchNext(MoveTaskRun run, int most) {
+    var _ =
+        CompletableFuture.completedFuture(run.task())
+            .thenCompose(task -> search.next(run.queue(), task, most))
+            .whenComplete((step, failure) -> {
+              if (failure == null) {
+                sendWhenRoom(run, step);
+                return;
+              }
+              if (isRunning(run) && run.mayComplain()) {
+                LOG.warn(
+                    "a move task cannot search its queue now queue={} task={}",
+                    run.queue().number(),
+                    run.taskId(),
+                    failure);
+              }
+              later(run, run.nextPauseMillis());
+            });
+  }
+
+  private void sendWhenRoom(MoveTaskRun run, Command.TakeOut step) {
+    if (room(step.messages().stream().map(ChosenMessage::target)) > 0) {
+      send(run, step);
+    } else if (isRunning(run)) {
+      alarm.after(run.nextPauseMillis(), () -> sendWhenRoom(run, step));
     }
   }
 
@@ -146,7 +190,9 @@ final class MoveTaskDriver {
   }
 
   private void advance(MoveTaskRun run, List<MoveRoute> found) {
-    int most = Math.min(run.allowed(clock.get().queueMillis()), room(found));
+    int most =
+        Math.min(
+            run.allowed(clock.get().queueMillis()), room(found.stream().map(MoveRoute::target)));
     if (most <= 0) {
       later(run, run.nextPauseMillis());
     } else {
@@ -155,15 +201,15 @@ final class MoveTaskDriver {
   }
 
   /** How much more may wait for the fullest of the destinations. */
-  private int room(List<MoveRoute> found) {
-    int most = 0;
-    for (MoveRoute route : found) {
-      MoveTarget target = route.target();
-      if (target != null) {
-        most = Math.max(most, backlog.applyAsInt(target.partition()));
-      }
-    }
-    return Limits.MOVE_TASK_BACKLOG - most;
+  private int room(Stream<@Nullable MoveTarget> targets) {
+    return Limits.MOVE_TASK_BACKLOG
+        - targets
+            .flatMap(Stream::ofNullable)
+            .map(MoveTarget::partition)
+            .distinct()
+            .mapToInt(backlog)
+            .max()
+            .orElse(0);
   }
 
   private void send(MoveTaskRun run, Command.QueueCommand command) {
@@ -180,6 +226,8 @@ final class MoveTaskDriver {
           runs.remove(run.queue(), run);
         }
       }
+      case Reply.TakenOut _, Reply.Outdated _ ->
+          later(run, run.nextStepMillis(run.task(), List.of()));
       case Reply.Rejected rejected when isGone(rejected) -> runs.remove(run.queue(), run);
       case null -> later(run, run.nextPauseMillis());
       // The disks are full, which has an alert of its own.

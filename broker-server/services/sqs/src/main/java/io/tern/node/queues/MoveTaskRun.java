@@ -32,6 +32,8 @@ final class MoveTaskRun {
   private final MoveTask begun;
   private final LinkedHashSet<QueueName> names = new LinkedHashSet<>();
   private long moved;
+  private long cursor;
+  private volatile MoveTask task;
   private long credit = MESSAGE_CREDIT;
   private long creditedAtMillis;
   private int failures;
@@ -40,6 +42,7 @@ final class MoveTaskRun {
   MoveTaskRun(QueueId queue, MoveTask begun, long queueMillis) {
     this.queue = queue;
     this.begun = begun;
+    this.task = begun;
     this.moved = begun.moved();
     this.creditedAtMillis = queueMillis;
     MoveTarget destination = begun.destination();
@@ -54,6 +57,16 @@ final class MoveTaskRun {
 
   String taskId() {
     return begun.taskId();
+  }
+
+  /** The task as the last entry has left it. */
+  MoveTask task() {
+    return task;
+  }
+
+  /** Called by the apply thread, before the reply to the step. */
+  void stands(MoveTask now) {
+    task = now;
   }
 
   boolean isOverdue(EntryTime now) {
@@ -92,7 +105,9 @@ final class MoveTaskRun {
     moved = task.moved();
     credit -= more * MESSAGE_CREDIT;
     boolean learned = learn(unresolved);
-    if (more == 0 && !learned) {
+    long searched = task.filter() == null ? 0 : task.filter().cursor() - cursor;
+    cursor += searched;
+    if (more == 0 && !learned && searched == 0) {
       return nextPauseMillis();
     }
     failures = 0;

@@ -27,6 +27,7 @@ import io.tern.state.TopicId;
 import io.tern.state.limits.PollLimits;
 import io.tern.state.partition.PartitionMachine;
 import io.tern.state.queue.QueueGauge;
+import io.tern.state.queue.QueueView;
 import io.tern.state.queue.QuietGauge;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,12 @@ public final class QueueLeaderTask implements LeaderTask {
             term.ports().timer());
     this.moveTasks =
         new MoveTaskDriver(
-            this::stepMoveTask, term.relay()::waiting, ports.routes(), batcher::now, term.ports());
+            this::stepMoveTask,
+            term.relay()::waiting,
+            ports.routes(),
+            batcher::now,
+            term.ports(),
+            new FilteredSteps(this::browse, ports.routes(), ports.keyring().messages())::next);
     term.relay()
         .add(
             new ParkedPayload(
@@ -219,7 +225,8 @@ public final class QueueLeaderTask implements LeaderTask {
     if (known.isPresent() && known.get().nextVisibleAtMillis() > queueMillis()) {
       return CompletableFuture.completedFuture(known);
     }
-    return term.inspect(machine -> Optional.ofNullable(data(machine).gauge(queue)));
+    return term.inspect(machine ->
+        Optional.ofNullable(data(machine).gauge(queue)).filter(_ -> !isDeleted(machine, queue)));
   }
 
   /** What of a standard queue is not of noisy groups; empty of any other queue. */
@@ -318,7 +325,12 @@ public final class QueueLeaderTask implements LeaderTask {
             .ifPresent(
                 before -> traffic.expired(gauge.queue(), Expiries.inRange(before, added, gauge)));
       }
-      gauges.publish(gauge);
+      if (isDeleted(machine, gauge.queue())) {
+        // Without a gauge, receives ask the machine, which refuses them.
+        gauges.forget(gauge.queue());
+      } else {
+        gauges.publish(gauge);
+      }
       polls.gaugeChanged(gauge.queue());
       listeners.forEach(listener -> listener.gaugeChanged(gauge));
     }
@@ -364,6 +376,11 @@ public final class QueueLeaderTask implements LeaderTask {
   public void close() {
     moveTasks.close();
     polls.close(RaftFailure.notLeader(null));
+  }
+
+  private static boolean isDeleted(ReplicatedMachine machine, QueueId queue) {
+    QueueView view = data(machine).queue(queue);
+    return view != null && view.settings().isDeleted();
   }
 
   private static PartitionMachine data(ReplicatedMachine machine) {

@@ -1,8 +1,8 @@
 package io.tern.node.queues;
 
-import io.tern.node.config.WallClock;
 import io.tern.disk.PeekedRows;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.config.WallClock;
 import io.tern.node.partition.PartitionRouter;
 import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;

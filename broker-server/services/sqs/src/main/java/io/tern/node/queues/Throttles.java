@@ -81,6 +81,13 @@ final class Throttles {
         : Optional.empty();
   }
 
+  /** Whether space is short, so that the deleted queues of this account should make room. */
+  boolean needsRoomOf(String account) {
+    return !disk.throttlesNothing()
+        || !memory.throttlesNothing()
+        || ofAccount(account, "").isPresent();
+  }
+
   boolean isEmpty() {
     return byId.isEmpty()
         && fullAccounts.isEmpty()

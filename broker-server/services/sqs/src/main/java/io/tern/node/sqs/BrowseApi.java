@@ -5,6 +5,7 @@ import static io.tern.node.api.Replies.invalid;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.QueueDirectory;
+import io.tern.node.api.Replies;
 import io.tern.node.queues.PeekCodec;
 import io.tern.node.queues.PeekedMessages;
 import io.tern.node.queues.QueueRouter;
@@ -14,7 +15,9 @@ import io.tern.proto.console.BrowseMessagesResult;
 import io.tern.proto.messaging.PeekedMessage;
 import io.tern.proto.peer.BrowseAnswer;
 import io.tern.proto.peer.BrowseCall;
+import io.tern.protocols.MessageSearch;
 import io.tern.protocols.TernException;
+import io.tern.state.FeatureLevel;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.PartState;
 import io.tern.state.catalogue.QueueDefinition;
@@ -52,9 +55,8 @@ final class BrowseApi {
     if (request.getBeyond() < 0 || request.getBeyond() == Long.MAX_VALUE) {
       throw invalid("Beyond must be the number of a message.");
     }
-    if (request.getContains().length() > BrowseLimits.SEARCH_CHARACTERS) {
-      throw invalid(
-          "A search text may have at most " + BrowseLimits.SEARCH_CHARACTERS + " characters.");
+    if (new MessageSearch(request.getContains()).isCompound() || request.getCountOnly()) {
+      Replies.requireLevel(directory.mirror(), FeatureLevel.QUEUE_CONTROLS);
     }
     BrowseCall.Builder call =
         BrowseCall.newBuilder()
@@ -63,6 +65,7 @@ final class BrowseApi {
             .setBeyond(request.getBeyond())
             .setPreviewBytes(request.getPreviewBytes())
             .setContains(request.getContains())
+            .setCountOnly(request.getCountOnly())
             .setState(state(request.getState()))
             .addAllNumbers(request.getNumbersList());
     return find(caller, name, request.getPart())
@@ -116,6 +119,7 @@ final class BrowseApi {
         BrowseMessagesResult.newBuilder()
             .setLookedAt(answer.getLookedAt())
             .setTotal(answer.getTotal())
+            .setMatches(answer.getMatches())
             .setNext(answer.getNext())
             .setIncomplete(answer.getIncomplete())
             .setParts(queue.partitions().size());

@@ -70,7 +70,7 @@ final class MoveTaskApi {
           String taskId = UUID.randomUUID().toString();
           MoveTarget target = destination == null ? null : target(caller, queue, destination);
           return caller
-              .bringHome(tasks.start(queue, taskId, target, rate))
+              .bringHome(tasks.start(queue, taskId, target, rate, null))
               .thenApply(reply -> started(caller, queue, reply));
         });
   }
@@ -162,7 +162,7 @@ final class MoveTaskApi {
     return entry.build();
   }
 
-  private static String handle(Caller caller, QueueDefinition queue, MoveTask task) {
+  static String handle(Caller caller, QueueDefinition queue, MoveTask task) {
     return new TaskHandle(task.taskId(), QueueDirectory.arn(caller, queue.name())).text();
   }
 
@@ -180,7 +180,7 @@ final class MoveTaskApi {
         .orElseThrow(() -> noResource(parameter));
   }
 
-  private static MoveTask stands(Reply reply) {
+  static MoveTask stands(Reply reply) {
     return switch (reply) {
       case Reply.MoveTaskStands stands -> stands.task();
       case Reply.Rejected rejected when rejected.code() == ErrorCode.QUEUE_DOES_NOT_EXIST ->

@@ -12,6 +12,7 @@ import io.tern.state.QueueId;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.ErrorCode;
+import io.tern.state.queue.MoveFilter;
 import io.tern.state.queue.MoveTask;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +60,14 @@ final class MoveTasks {
    * @param perSecond for all parts together, 0 when the server decides
    */
   CompletableFuture<Reply> start(
-      QueueDefinition queue, String taskId, @Nullable MoveTarget target, int perSecond) {
+      QueueDefinition queue,
+      String taskId,
+      @Nullable MoveTarget target,
+      int perSecond,
+      @Nullable MoveFilter filter) {
     if (queue.partitions().size() == 1) {
-      return queues.send(queue, new StartMoveTask(queue.queue(), taskId, target, perSecond));
+      return queues.send(
+          queue, new StartMoveTask(queue.queue(), taskId, target, perSecond, filter));
     }
     requireRate(perSecond, queue.declaredParts());
     return ofParts(queue)
@@ -76,7 +82,7 @@ final class MoveTasks {
           if (parts.isEmpty()) {
             parts.put(queue.queue(), new QueueCounts(0, 0, 0, List.of()));
           }
-          return startIn(queue, parts, taskId, target, perSecond);
+          return startIn(queue, parts, taskId, target, perSecond, filter);
         });
   }
 
@@ -95,14 +101,16 @@ final class MoveTasks {
       Map<QueueId, QueueCounts> filled,
       String taskId,
       @Nullable MoveTarget target,
-      int perSecond) {
+      int perSecond,
+      @Nullable MoveFilter filter) {
     requireRate(perSecond, filled.size());
     List<QueueId> parts = List.copyOf(filled.keySet());
     int[] rates =
         shares(perSecond, filled.values().stream().mapToLong(QueueCounts::visible).toArray());
     List<StartMoveTask> starts =
         IntStream.range(0, parts.size())
-            .mapToObj(index -> new StartMoveTask(parts.get(index), taskId, target, rates[index]))
+            .mapToObj(
+                index -> new StartMoveTask(parts.get(index), taskId, target, rates[index], filter))
             .toList();
     return queues
         .execute(queue, starts)

@@ -25,6 +25,8 @@ import io.tern.proto.sqs.SetQueueAttributesRequest;
 import io.tern.proto.sqs.SetQueueAttributesResult;
 import io.tern.protocols.TernException;
 import io.tern.state.Command;
+import io.tern.state.ControlCommand;
+import io.tern.state.FeatureLevel;
 import io.tern.state.QueueName;
 import io.tern.state.Reply;
 import io.tern.state.catalogue.QueueDefinition;
@@ -48,6 +50,7 @@ final class QueueApi {
   private final CatalogueEdits catalogue;
   private final PolicyChecks policies;
   private final long ruleMillis;
+  private final boolean keepsDeleted;
   private final QueueEncryption encryption;
   private final QueueRegions regions;
 
@@ -61,7 +64,9 @@ final class QueueApi {
       QueueDirectory directory,
       CatalogueEdits catalogue,
       PolicyChecks policies,
-      boolean relaxed) {
+      boolean relaxed,
+      boolean isTestMode) {
+    this.keepsDeleted = !isTestMode;
     this.queues = queues;
     this.directory = directory;
     this.catalogue = catalogue;
@@ -117,8 +122,26 @@ final class QueueApi {
     return directory
         .fresh(caller, directory.named(caller, request.getQueueUrl()))
         .thenApply(queue -> regions.requireAtHome(caller, queue))
-        .thenCompose(queue -> catalogue.run(caller, new Command.DeleteQueue(queue.queue())))
+        .thenCompose(queue -> caller.bringHome(deletion(queue)))
+        .thenCompose(command -> catalogue.run(caller, command))
         .thenApply(done -> DeleteQueueResult.getDefaultInstance());
+  }
+
+  /** A queue is kept for an undelete unless it is known to be empty. */
+  private CompletableFuture<Command.CatalogueCommand> deletion(QueueDefinition queue) {
+    if (!keepsDeleted || !FeatureLevel.QUEUE_CONTROLS.in(directory.mirror().cluster().logic())) {
+      return CompletableFuture.completedFuture(new Command.DeleteQueue(queue.queue()));
+    }
+    return queues
+        .inspect(queue)
+        .exceptionally(_ -> Optional.empty())
+        .thenApply(counts -> {
+          long messages =
+              counts.map(each -> each.visible() + each.inFlight() + each.delayed()).orElse(0L);
+          return counts.isPresent() && messages == 0
+              ? new Command.DeleteQueue(queue.queue())
+              : new ControlCommand.DeleteAndKeep(queue.queue(), messages);
+        });
   }
 
   CompletableFuture<GetQueueUrlResult> getQueueUrl(Caller caller, GetQueueUrlRequest request) {

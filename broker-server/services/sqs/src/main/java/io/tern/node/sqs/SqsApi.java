@@ -38,7 +38,8 @@ public record SqsApi(
       ResourceSamples samples,
       MemoryShare memory,
       Bytes sealingKey,
-      boolean relaxed) {
+      boolean relaxed,
+      boolean isTestMode) {
     MessageDigests digests = new MessageDigests();
     ReceiptHandles receipts = new ReceiptHandles(sealingKey);
     NewMessages outgoing = new NewMessages(digests, directory.keyring(), samples);
@@ -47,7 +48,8 @@ public record SqsApi(
         new CatalogueEdits(router, directory.mirror(), _ -> {}, "the policy of the queue");
     MessageContents contents = new MessageContents(digests, receipts, directory.keyring());
     OperationHandlers table = new OperationHandlers(OperationTable.SQS);
-    new QueueApi(queues, directory, catalogue, authorizer.policyChecks(), relaxed).addTo(table);
+    new QueueApi(queues, directory, catalogue, authorizer.policyChecks(), relaxed, isTestMode)
+        .addTo(table);
     new QueueListApi(directory).addTo(table);
     new TagApi(directory, catalogue).addTo(table);
     new PermissionApi(directory, catalogue, authorizer.policyChecks()).addTo(table);
@@ -80,6 +82,8 @@ public record SqsApi(
       TargetRedrive targets) {
     BrowseApi browsing = new BrowseApi(queues, directory, peeking);
     browsing.addTo(console);
-    new TakeOutApi(queues, directory, authorizer, browsing, targets).addTo(console);
+    TakeOutApi takeOuts = new TakeOutApi(queues, directory, authorizer, browsing, targets);
+    takeOuts.addTo(console);
+    new MoveMatchesApi(new MoveTasks(queues), directory, authorizer, takeOuts).addTo(console);
   }
 }

@@ -2,6 +2,7 @@ package io.tern.node.sqs;
 
 import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
+import io.tern.node.api.CatalogueEdits;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.api.ResourceResolver;
@@ -87,7 +88,7 @@ public final class SqsService implements Service {
 
   @Override
   public Map<String, String> auditFields(Message request) {
-    return PlacementApi.auditFields(request);
+    return ControlApi.auditFields(request);
   }
 
   @Override
@@ -111,7 +112,8 @@ public final class SqsService implements Service {
             node.metrics().resourceSamples(),
             node.memory().connectors(),
             clusterKey,
-            node.config().relaxed());
+            node.config().relaxed(),
+            node.config().testMode());
     api = made;
     return made.table();
   }
@@ -132,8 +134,11 @@ public final class SqsService implements Service {
     queues.answerPolls();
   }
 
-  /** Adds the console's operations on the partitions of a queue to its table. */
-  public void addPlacementTo(OperationHandlers console) {
+  /** Adds the console's operations on whole queues to its table. */
+  public void addControlsTo(OperationHandlers console, RequestAuthorizer authorizer) {
+    CatalogueEdits catalogue =
+        new CatalogueEdits(node.router(), node.mirror(), _ -> {}, "the queue");
+    new ControlApi(node.directory(), catalogue, authorizer).addTo(console);
     new PlacementApi(node.router(), queues, node.directory()).addTo(console);
   }
 

@@ -5,6 +5,7 @@ import static io.tern.node.api.Replies.invalid;
 import io.tern.node.api.Tags;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.Limits;
+import io.tern.state.limits.RetryBackoff;
 import io.tern.support.LimitTags;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -15,12 +16,17 @@ final class TagChecks {
 
   private TagChecks() {}
 
-  /** Refuses new tags that look like a limit and would not be one. */
+  /** Refuses new tags that look like a limit or a backoff, and would not be one. */
   static void checkLimits(Map<String, String> tags, Map<String, String> present) {
     tags.forEach((key, value) -> {
       if (LimitTags.isInvalid(key, value) && !value.equals(present.get(key))) {
         throw invalid(
             "The tag " + key + " must be a positive whole number. Remove it for no limit.");
+      }
+      if (key.equals(RetryBackoff.TAG)
+          && RetryBackoff.parse(value) == null
+          && !value.equals(present.get(key))) {
+        throw invalid("The tag " + key + " must be a range such as 10s..15m, from 1s up to 12h.");
       }
     });
   }

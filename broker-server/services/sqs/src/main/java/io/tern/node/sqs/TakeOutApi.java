@@ -55,8 +55,8 @@ import org.jspecify.annotations.Nullable;
  * group and source, which never change; whether one may leave is decided in the log.
  */
 final class TakeOutApi {
-  private static final String SOURCE = "source";
-  private static final String NOWHERE = "nowhere";
+  static final String SOURCE = "source";
+  static final String NOWHERE = "nowhere";
   private static final String NO_SOURCE = "it has no source queue";
   private static final String OUTBOX_FULL =
       "too many messages are already being moved there; try again";
@@ -68,7 +68,7 @@ final class TakeOutApi {
   /** How the report begins that an event source mapping sends about a failed batch. */
   private static final String MAPPING_REPORT = "{\"requestContext\":";
 
-  private static final Needs SEND =
+  static final Needs SEND =
       Needs.of(SqsProto.getDescriptor().getServices().getFirst().findMethodByName("SendMessage"));
 
   private final QueueRouter queues;
@@ -113,7 +113,8 @@ final class TakeOutApi {
         });
   }
 
-  private @Nullable QueueDefinition destination(Caller caller, QueueDefinition queue, String to) {
+  /** Null unless it names a queue. The caller must be allowed to send there. */
+  @Nullable QueueDefinition destination(Caller caller, QueueDefinition queue, String to) {
     if (to.equals(SOURCE) || to.equals(NOWHERE)) {
       return null;
     }

@@ -62,6 +62,7 @@ class OperationHandlersTest {
                   new ResourceSamples(),
                   new MemoryShare(1 << 20),
                   Bytes.of(new byte[32]),
+                  false,
                   false)
               .table();
 

@@ -47,7 +47,8 @@ class MoveTaskDriverTest {
           partition -> backlog.getOrDefault(partition, 0),
           catalogue,
           () -> new EntryTime(millis, STARTED_MILLIS + millis),
-          (delay, step) -> alarms.add(new Alarm(millis + delay, step)));
+          (delay, step) -> alarms.add(new Alarm(millis + delay, step)),
+          (_, _, _) -> new CompletableFuture<>());
 
   /** What the mirror knows, and what it learns by a barrier. */
   private static final class Catalogue implements QueueRoutes {
