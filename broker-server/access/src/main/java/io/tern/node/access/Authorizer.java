@@ -147,7 +147,8 @@ public final class Authorizer {
    *
    * @param holdsAlways whether no fact was looked at, such as the time, an address or a tag
    */
-  public record Answer(Question question, Verdict verdict, boolean holdsAlways) {}
+  public record Answer(
+      Question question, Policies policies, Verdict verdict, boolean holdsAlways) {}
 
   /**
    * Asks for somebody who does not call at the moment; empty when there is no such one.
@@ -208,15 +209,14 @@ public final class Authorizer {
             accessRequest.isInEveryRegion());
     PolicyHolder holder = proof.holder();
 
-    Verdict verdict =
-        AccessRules.decide(
-            question,
-            new Policies(
-                holder == null ? List.of() : holder.policies(),
-                holder == null ? null : holder.boundary(),
-                proof.session(),
-                policies.of(accessRequest)));
-    return new Answer(question, verdict, !isLookedAt.getPlain());
+    Policies all =
+        new Policies(
+            holder == null ? List.of() : holder.policies(),
+            holder == null ? null : holder.boundary(),
+            proof.session(),
+            policies.of(accessRequest));
+    Verdict verdict = AccessRules.decide(question, all);
+    return new Answer(question, all, verdict, !isLookedAt.getPlain());
   }
 
   private static boolean isOfQueues(String action) {

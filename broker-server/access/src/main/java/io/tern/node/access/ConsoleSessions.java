@@ -89,8 +89,12 @@ public final class ConsoleSessions {
       TernException refusal =
           new TernException(
               ErrorCode.INVALID_CLIENT_TOKEN_ID, "The access key or the secret is wrong.");
-      // What is no key may be a secret in the wrong place.
-      notes.signInFailed(directory.keys(key).isEmpty() ? "" : key, origin, refusal);
+      if (directory.keys(key).isEmpty()) {
+        // What is no key may be a secret in the wrong place.
+        notes.signInFailed("", origin, refusal);
+      } else {
+        notes.signInFailed(key, origin, new TernException(ErrorCode.SIGNATURE_DOES_NOT_MATCH));
+      }
       throw refusal;
     }
     notes.signedIn(who);

@@ -12,6 +12,7 @@ import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.access.CheckAccessRequest;
 import io.tern.proto.access.CheckAccessResult;
 import io.tern.protocols.OperationTable;
+import io.tern.protocols.policy.AccessRules;
 import io.tern.protocols.policy.Actions;
 import io.tern.protocols.policy.Verdict;
 import io.tern.state.Arn;
@@ -64,7 +65,10 @@ record AccessQuestions(
     return CheckAccessResult.newBuilder()
         .setAllowed(verdict.isAllowed())
         .setReason(verdict.isAllowed() ? "" : verdict.refusal(answer.question(), action))
-        .setDecidedBy(verdict.decidedBy())
+        .setDecidedBy(
+            verdict.isAllowed()
+                ? AccessRules.allowedBy(answer.question(), answer.policies())
+                : verdict.decidedBy())
         .build();
   }
 

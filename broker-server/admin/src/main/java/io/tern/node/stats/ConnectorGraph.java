@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Joins the topology of topics and queues with the connectors, for one answer. */
 final class ConnectorGraph {
@@ -64,7 +65,7 @@ final class ConnectorGraph {
         if (place.getSeverity() == Severity.WELL) {
           key = place.getName();
         } else {
-          connect(key, place.getName(), "");
+          connect(key, place.getName(), link(""));
         }
       }
       keys.add(key);
@@ -80,31 +81,39 @@ final class ConnectorGraph {
   private void add(ResourceSummary connector, Function<String, Place> placeOf) {
     String arn = connector.getArn();
     places.put(arn, place(connector));
-    Map<String, Long> schedules =
-        connector.getRoutesList().stream()
-            .collect(
-                Collectors.toMap(ResourceRoute::getTarget, ResourceRoute::getSchedules, Long::sum));
+    Map<String, List<ResourceRoute>> byTarget =
+        connector.getRoutesList().stream().collect(Collectors.groupingBy(ResourceRoute::getTarget));
+    boolean isDisabled =
+        Stream.of("State", "Actions")
+            .anyMatch(detail -> connector.getDetailsOrDefault(detail, "").equals("Disabled"));
     for (ResourceRoute route : connector.getRoutesList()) {
       boolean hasSource = Arn.begins(route.getSource());
       if (hasSource) {
-        connect(key(placeOf.apply(route.getSource())), arn, route.getCondition());
+        connect(key(placeOf.apply(route.getSource())), arn, link(route.getCondition()));
       }
       if (!route.getTarget().isEmpty()) {
-        connect(
-            arn,
-            key(placeOf.apply(route.getTarget())),
-            hasSource ? "" : trigger(route, schedules.getOrDefault(route.getTarget(), 0L)));
+        List<ResourceRoute> alike = byTarget.getOrDefault(route.getTarget(), List.of());
+        boolean isPaused = isDisabled || alike.stream().allMatch(ResourceRoute::getPaused);
+        String label = isPaused ? "paused" : hasSource ? "" : trigger(route, alike);
+        connect(arn, key(placeOf.apply(route.getTarget())), link(label).setPaused(isPaused));
       }
       if (!route.getDeadLetterQueue().isEmpty()) {
-        connect(arn, key(placeOf.apply(route.getDeadLetterQueue())), "on failure");
+        connect(arn, key(placeOf.apply(route.getDeadLetterQueue())), link("on failure"));
       }
     }
   }
 
   /** What makes a connector send that reads from no place. */
-  private static String trigger(ResourceRoute route, long schedules) {
+  private static String trigger(ResourceRoute route, List<ResourceRoute> alike) {
+    long schedules = alike.stream().mapToLong(ResourceRoute::getSchedules).sum();
+    long paused =
+        alike.stream()
+            .filter(ResourceRoute::getPaused)
+            .mapToLong(ResourceRoute::getSchedules)
+            .sum();
     if (schedules > 0) {
-      return TextFormats.count(schedules, "schedule");
+      return TextFormats.count(schedules, "schedule")
+          + (paused > 0 ? ", " + TextFormats.number(paused) + " paused" : "");
     }
     return route.getSource().matches("(rate|cron)\\(.*") ? route.getSource() : route.getCondition();
   }
@@ -115,9 +124,12 @@ final class ConnectorGraph {
     return key;
   }
 
-  private void connect(String from, String to, String label) {
-    Edge edge =
-        new Edge(from, to, Link.newBuilder().setKind(Link.Kind.CONNECTOR).setLabel(label).build());
+  private static Link.Builder link(String label) {
+    return Link.newBuilder().setKind(Link.Kind.CONNECTOR).setLabel(label);
+  }
+
+  private void connect(String from, String to, Link.Builder link) {
+    Edge edge = new Edge(from, to, link.build());
     if (connected.add(edge)) {
       edges.add(edge);
     }

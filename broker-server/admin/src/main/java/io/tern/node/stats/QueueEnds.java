@@ -49,13 +49,12 @@ public final class QueueEnds {
         long ageMillis = clock.wallMillis() - first.message().sentMillis();
         trend.foundFirst(first.message().number(), nowMillis - ageMillis);
       }
-      trend.findRedelivered(number ->
-          (number == trend.firstNumber() ? head : one(term, part, false, number - 1))
-              .stream()
-                  .filter(row -> row.message().number() == number)
-                  .filter(row -> row.receivesHere() >= StatsLimits.POISON_RECEIVES)
-                  .findFirst()
-                  .map(QueueEnds::redelivered));
+      trend.findRedelivered(
+          number ->
+              redelivered(number == trend.firstNumber() ? head : one(term, part, false, number - 1))
+                  .filter(found -> found.getNumber() == number),
+          () ->
+              redelivered(peek(term, part, false, trend.firstNumber() - 1, StatsLimits.PAGE_ROWS)));
       // Any queue may hold the dead letters of a subscription. Once it is known when its newest
       // message arrived, its growth shows when the next one does.
       if (!trend.hasSeenLast() || isDeadLetterQueue.test(name)) {
@@ -79,17 +78,27 @@ public final class QueueEnds {
         .map(term -> Duration.ofMillis(gauge.retainedMillis(term.batcher().queueMillis())));
   }
 
-  private static Redelivered redelivered(PeekedRow row) {
-    return Redelivered.newBuilder()
-        .setNumber(row.message().number())
-        .setReceives(row.receivesHere())
-        .setGroup(row.message().group())
-        .build();
+  /** The first of the rows that was received often. */
+  private static Optional<Redelivered> redelivered(List<PeekedRow> rows) {
+    return rows.stream()
+        .filter(row -> row.receivesHere() >= StatsLimits.POISON_RECEIVES)
+        .findFirst()
+        .map(row ->
+            Redelivered.newBuilder()
+                .setNumber(row.message().number())
+                .setReceives(row.receivesHere())
+                .setGroup(row.message().group())
+                .build());
   }
 
   private static List<PeekedRow> one(LeaderTerm term, QueuePart part, boolean last, long beyond) {
+    return peek(term, part, last, beyond, 1);
+  }
+
+  private static List<PeekedRow> peek(
+      LeaderTerm term, QueuePart part, boolean last, long beyond, int most) {
     return term.rows()
-        .peek(new PeekedRows.Look(part.queue(), last, beyond, 1, Limits.MESSAGE_BYTES))
+        .peek(new PeekedRows.Look(part.queue(), last, beyond, most, Limits.MESSAGE_BYTES))
         .rows();
   }
 }

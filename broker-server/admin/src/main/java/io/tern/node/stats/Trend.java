@@ -9,6 +9,7 @@ import io.tern.state.queue.QueueGauge;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,8 +175,11 @@ final class Trend {
    * far more often.
    *
    * @param lookUp finds a message by its number, if it is still there and was received often
+   * @param search finds another when that one is gone; one that stays in flight is never a suspect
    */
-  void findRedelivered(LongFunction<Optional<Redelivered>> lookUp) {
+  void findRedelivered(
+      LongFunction<Optional<Redelivered>> lookUp, Supplier<Optional<Redelivered>> search) {
+    boolean hadOne = redelivered != null;
     long known = redelivered == null ? firstNumber : redelivered.getNumber();
     Optional<Redelivered> before = lookUp.apply(known);
     int receives = before.map(Redelivered::getReceives).orElse(0);
@@ -183,6 +187,7 @@ final class Trend {
         (suspect == 0 || suspect == known ? before : lookUp.apply(suspect))
             .filter(other -> other.getReceives() > 2 * receives)
             .or(() -> before)
+            .or(() -> hadOne ? search.get() : Optional.empty())
             .orElse(null);
     suspect = 0;
   }

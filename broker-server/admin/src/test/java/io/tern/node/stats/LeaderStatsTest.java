@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -219,13 +220,16 @@ class LeaderStatsTest {
   @Test
   void aTrendKeepsToOnePoisonMessageUntilItIsGone() {
     Trend trend = new Trend(0);
-    Map<Long, Integer> receives = new HashMap<>(Map.of(70L, 6, 80L, 7));
+    Map<Long, Integer> receives = new HashMap<>(Map.of(70L, 6, 80L, 7, 90L, 5));
     List<Long> named = new ArrayList<>();
-    for (long suspect : new long[] {70, 80, 0, 80, 0}) {
+    for (long suspect : new long[] {70, 80, 0, 80, 0, 0}) {
       trend.note(gauge(0, 99), new QueueFlow(0, 0, 0, 1, 0, 0, 0, 0, suspect, false), 0);
-      trend.findRedelivered(number ->
-          Optional.ofNullable(receives.get(number))
-              .map(count -> Redelivered.newBuilder().setNumber(number).setReceives(count).build()));
+      LongFunction<Optional<Redelivered>> lookUp =
+          number ->
+              Optional.ofNullable(receives.get(number))
+                  .map(count ->
+                      Redelivered.newBuilder().setNumber(number).setReceives(count).build());
+      trend.findRedelivered(lookUp, () -> lookUp.apply(90));
       PartReading.Builder told = PartReading.newBuilder();
       trend.tell(told, gauge(0, 99), 0);
       named.add(told.getRedelivered().getNumber());
@@ -233,7 +237,7 @@ class LeaderStatsTest {
         receives.remove(named.getLast());
       }
     }
-    assertThat(named).containsExactly(70L, 70L, 70L, 80L, 0L);
+    assertThat(named).containsExactly(70L, 70L, 70L, 80L, 90L, 0L);
   }
 
   @Test

@@ -54,7 +54,7 @@ final class ConsoleOperations {
                           SendMessageBatch TakeOut StartMessageMoveTask CancelMessageMoveTask CreateTopic
                           SetTopicAttributes TagResource UntagResource DeleteTopic Publish PublishBatch Subscribe
                           SetSubscriptionAttributes Unsubscribe DrainNode RemoveNode AddNode AddPartitions
-                          ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount
+                          ChangeSettings CreateStream DeleteStream PutRecord UpdateShardCount SplitShard
                           IncreaseStreamRetentionPeriod DecreaseStreamRetentionPeriod
                       UpdateLink TestPush SetEndpointAttributes
                   RecordQueue RecordTopic

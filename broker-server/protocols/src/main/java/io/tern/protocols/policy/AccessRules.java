@@ -5,6 +5,7 @@ import io.tern.protocols.policy.Verdict.Reason;
 import io.tern.state.Arn;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,24 @@ public final class AccessRules {
             question,
             new Policies(policies.identity(), policies.boundary(), policies.session(), null))
         : evaluate(question, policies);
+  }
+
+  /** Names the policies that allow what is asked, for a person. Deciding has no time for that. */
+  public static String allowedBy(Question question, Policies policies) {
+    if (question.principal() instanceof Principal.Root
+        && question.principal().account().equals(question.owner())) {
+      return "the account's owner needs no policy";
+    }
+    Asked asked = new Asked(question, policies.boundary() != null);
+    return Stream.concat(
+            policies.identity().stream()
+                .filter(each -> each.allows(asked))
+                .map(PolicyDocument::name),
+            Stream.ofNullable(policies.resource())
+                .filter(each -> each.allows(asked))
+                .map(_ -> "the policy of the resource"))
+        .distinct()
+        .collect(Collectors.joining(", "));
   }
 
   /**

@@ -87,6 +87,11 @@ record Group(GroupName name, StoredGroup stored) implements TimerOwner {
   }
 
   @Override
+  public boolean isPaused(Timer timer) {
+    return !Schedule.isEnabled(Schedule.stored(timer).getSettings());
+  }
+
+  @Override
   public List<String> targetsOf(Timer timer) {
     return List.of(Schedule.stored(timer).getRoute().getTarget().getArn());
   }

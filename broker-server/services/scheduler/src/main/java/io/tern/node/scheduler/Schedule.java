@@ -51,6 +51,10 @@ record Schedule(GetScheduleResult settings, Route route, Recurrence recurrence) 
   }
 
   boolean isEnabled() {
+    return isEnabled(settings);
+  }
+
+  static boolean isEnabled(GetScheduleResult settings) {
     return settings.getState().equals("ENABLED");
   }
 

@@ -24,11 +24,14 @@ import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.PushLimits;
 import io.tern.topics.policy.PublishChecks;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The operations on devices and phone numbers that SNS lacks. */
 record RecipientApi(TopicConsoleApi.Ports ports, TopicDirectory directory) {
@@ -51,8 +54,23 @@ record RecipientApi(TopicConsoleApi.Ports ports, TopicDirectory directory) {
             directory.read(
                 caller,
                 () ->
-                    ports.mirror().recipients().endpointWithToken(application, request.getToken())))
+                    spellings(request.getToken())
+                        .flatMap(token ->
+                            ports
+                                .mirror()
+                                .recipients()
+                                .endpointWithToken(application, token)
+                                .stream())
+                        .findFirst()))
         .thenApply(RecipientApi::found);
+  }
+
+  /** Apps and logs write a hexadecimal token in either case. */
+  private static Stream<String> spellings(String token) {
+    return token.chars().allMatch(HexFormat::isHexDigit)
+        ? Stream.of(token, token.toLowerCase(Locale.ROOT), token.toUpperCase(Locale.ROOT))
+            .distinct()
+        : Stream.of(token);
   }
 
   static boolean isDisabled(ResourceDefinition device) {

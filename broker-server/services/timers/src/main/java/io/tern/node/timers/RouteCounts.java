@@ -139,16 +139,20 @@ final class RouteCounts {
       timers
           .requireOwner(id)
           .ifPresentOrElse(
-              owner -> owner.routeOf(timer).ifPresent(route -> add(id, summary(route), added)),
+              owner ->
+                  owner
+                      .routeOf(timer)
+                      .ifPresent(route -> add(id, summary(route, owner.isPaused(timer)), added)),
               () -> deletedOwner = id);
     }
   }
 
-  private static ResourceRoute summary(Route route) {
+  private static ResourceRoute summary(Route route, boolean isPaused) {
     String target =
         TargetRequests.isDirectPublish(route) ? "Phones and devices" : route.getTarget().getArn();
     return Routes.between(TimerRoutes.SOURCE, target)
         .setDeadLetterQueue(route.getDeadLetters().getArn())
+        .setPaused(isPaused)
         .build();
   }
 

@@ -64,6 +64,11 @@ public interface TimerOwner extends Definition {
     return Optional.empty();
   }
 
+  /** Whether somebody has turned this timer off. */
+  default boolean isPaused(Timer timer) {
+    return false;
+  }
+
   /** The route to a target, if the definition itself has it. */
   default Optional<Route> routeTo(String sender, String target) {
     return Optional.empty();
