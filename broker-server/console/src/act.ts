@@ -9,6 +9,25 @@ export const announcement = cell<{ text: string } | undefined>(undefined);
 /** Tells a result, to the eye and to screen readers. */
 export const announce = (text: string) => announcement.set({ text });
 
+/**
+ * For what takes several writes, of which the one that the node is most likely to refuse comes first. If a later one
+ * fails, the error names those that have been made.
+ */
+export async function inSteps(steps: (readonly [what: string, write: () => Promise<unknown>] | false | undefined)[]) {
+  const done: string[] = [];
+  for (const [what, write] of steps.filter((step) => !!step)) {
+    await write().catch((thrown) => {
+      const error = asApiError(thrown);
+      if (done.length) {
+        error.message = `Saved ${done.join(", ")}, but stopped at ${what}. ${error.message}`;
+        refreshAll();
+      }
+      throw error;
+    });
+    done.push(what);
+  }
+}
+
 export interface Act {
   busy: boolean;
   error?: ApiError;
@@ -32,7 +51,9 @@ export function useAct(): Act {
       refreshAll();
       return true;
     } catch (thrown) {
-      setState({ busy: false, error: asApiError(thrown) });
+      const error = asApiError(thrown);
+      if (error.status === 0) error.message += " It may have carried out the request, so check before you repeat it.";
+      setState({ busy: false, error });
       return false;
     } finally {
       running.current = false;

@@ -1,6 +1,7 @@
 // Calls to the node that served the page. The types are made of the Protobuf files by build/protos.mjs.
 import type { ProtoOperations } from "../target/protos";
 import { cell } from "./cell";
+import { explained } from "./explain";
 import { fillZeros } from "./zeros";
 
 export type * from "../target/protos";
@@ -80,7 +81,7 @@ export async function call<O extends Operation>(
   if (!response.ok) {
     if (response.status === 401 && operation !== "GetSession") doubts.set(doubts.get() + 1);
     const code = String(answer.__type ?? "").replace(/.*#/, "");
-    throw new ApiError(code, String(answer.message ?? code), response.status);
+    throw new ApiError(code, explained(String(answer.message ?? code)), response.status);
   }
   fillZeros(operation, answer);
   return answer as Result<O>;

@@ -59,9 +59,24 @@ export const messageBytes = (body: string, attributes: Attribute[]) =>
     utf8Bytes(body),
   );
 
+let unusedId: string | undefined;
+
 /** Pages over plain http have no crypto.randomUUID. */
-export const newId = () =>
-  Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+export function newId(): string {
+  const bytes = crypto.getRandomValues(new Uint8Array(12));
+  unusedId = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return unusedId;
+}
+
+/** Called before a send. Only the first use of an ID that was generated here cannot be a duplicate. */
+export function mayBeDuplicate(to: string, deduplicationId: string): boolean {
+  const isUnused = deduplicationId === unusedId;
+  unusedId = undefined;
+  return to.endsWith(".fifo") && !isUnused;
+}
+
+/** SQS and SNS answer a duplicate as they answered the first message. */
+export const UNLESS_DUPLICATE = "If it repeats a message of the last 5 minutes, it was dropped as a duplicate.";
 
 const FIELDS = [
   ["group", /MessageGroupId/],

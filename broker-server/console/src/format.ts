@@ -66,6 +66,13 @@ export const moment = (millis: number) => iso(millis).slice(0, 23).replace("T", 
 /** The same without milliseconds. */
 export const dateTime = (millis: number) => moment(millis).replace(/\.\d+/, "");
 
+/** The reason of an alarm quotes times as CloudWatch does: in UTC, and with the day first. */
+export const withOwnTimes = (reason: string) =>
+  reason.replace(
+    /\((\d\d)\/(\d\d)\/(\d\d) ([\d:]{8})\)/g,
+    (_, day, month, year, time) => `(${dateTime(Date.parse(`20${year}-${month}-${day}T${time}Z`))})`,
+  );
+
 const UNSEEN = /[\p{Cc}\p{Bidi_Control}\u200b\u2028\u2029\u2060\ufeff]/gu;
 
 /** Shows the characters that would hide or reorder text. With `lines`, line feeds and tabs stay what they are. */

@@ -17,5 +17,6 @@ test("hash keys and typed times are read", () => {
   assert.equal(hashPercent("170141183460469231731687303715884105728"), 50);
   assert.equal(parseTime("2026-03-01 14:02", true), Date.UTC(2026, 2, 1, 14, 2));
   assert.equal(parseTime("2026-03-01 14:02:10.204 UTC", false), Date.UTC(2026, 2, 1, 14, 2, 10, 204));
-  assert.ok(Number.isNaN(parseTime("yesterday", true)));
+  for (const text of ["yesterday", "2026-02-31 10:00", "2026-13-01 10:00"])
+    assert.ok(Number.isNaN(parseTime(text, true)));
 });

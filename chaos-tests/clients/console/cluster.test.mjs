@@ -1,5 +1,6 @@
 // The overview and the cluster's map while nodes fail, leave and join.
 import assert from "node:assert/strict";
+import { conflicts } from "./event-steps.mjs";
 import { api, axe, cluster, nodes, picture, sqs, test, unique, until } from "./harness.mjs";
 
 const THREE = { nodes: 3, control: true };
@@ -99,11 +100,18 @@ test("the map shows all nodes and changes settings", async ({ page, open, tolera
   }
   await pictures(page, `cluster-of-${nodes.length}`);
   await page.getByRole("button", { name: "Settings" }).press("Enter");
+  await page.getByLabel("Leader zone").selectOption(nodes[0].zone);
   await page.getByRole("spinbutton", { name: "Partitions" }).fill("5000");
   tolerate(/status of 400/);
   await page.keyboard.press("Enter");
   await page.getByRole("alert").getByText("Add nodes first").waitFor();
   await axe(page);
+  const json = await api("GetClusterMap");
+  assert.ok(!json.cluster.settings.leaderZone);
+
+  json.cluster.settings.leaderZone = "elsewhere";
+  await page.route(/GetClusterMap/, (route) => route.fulfill({ json }));
+  await conflicts(page, "Save", "the cluster");
 });
 
 test(

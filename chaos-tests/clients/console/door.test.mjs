@@ -177,6 +177,10 @@ test("a user who may not list queues is told which policy is missing, and opens 
   await page.getByLabel("Queue name").fill(name);
   await button(page, "Open queue").click();
   await page.getByText(BODY).waitFor();
+  for (const [route, what] of Object.entries({ alarms: "alarms", buses: "rules", connectors: "connectors" })) {
+    await open(`#/${route}`, all[0]);
+    await page.getByText(`You do not have permission to list ${what}`).waitFor();
+  }
 });
 
 test("the access page lists users, keys and denied requests, and checks a permission", { control: true }, async ({
@@ -210,7 +214,7 @@ test("the access page lists users, keys and denied requests, and checks a permis
   assert.ok(!(await page.content()).includes(key.secret));
   await tab("Denied requests");
   await row(`user/${key.name} .* sqs:PurgeQueue .*${name} no policy of the caller allows it ${last.id} 2`);
-  await row(`Not authenticated ${key.accessKey}`);
+  await row(`Not authenticated ${key.accessKey} .* SignatureDoesNotMatch`);
   await axe(page);
   await picture(page, "access-denied");
   await tab("Check permissions");
@@ -224,6 +228,7 @@ test("the access page lists users, keys and denied requests, and checks a permis
     await button(page, "Check").click();
     await page.getByRole("alert").getByText(answer, { exact: true }).waitFor();
   }
+  await page.getByText("Decided by: TernReadOnly").waitFor();
 
   await tab("Cluster");
   assert.match(
@@ -280,6 +285,7 @@ test("a session works on all nodes and through a forwarded port, and ends with i
   for (const node of all) await until(async () => (await status(node.post("GetOverview", {}, cookie))) === 401);
   await page.evaluate(() => location.assign("#/queues"));
   await heading(page, "Sign in");
+  await page.getByText("Your session has ended.").waitFor();
 });
 
 test("an open cluster beyond loopback shows figures, and no secrets", { control: true }, async ({

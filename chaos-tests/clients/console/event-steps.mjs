@@ -39,6 +39,13 @@ export async function finish(page, ...buttons) {
   await dialog(page).waitFor({ state: "detached" });
 }
 
+/** Saves what somebody else has changed meanwhile, and gives up. */
+export async function conflicts(page, save, what) {
+  await button(dialog(page), save).click();
+  await dialog(page).getByText(`Somebody changed ${what} while you edited it`).waitFor();
+  await finish(page, "Cancel");
+}
+
 export async function edit(page, label, value) {
   await button(page, "Edit").click();
   await fill(page, { [label]: value });

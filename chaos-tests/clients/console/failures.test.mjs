@@ -137,6 +137,8 @@ test(
     await button(page, "Redrive selected").click();
     await finish(page, "Redrive 1 message to the failed target");
     assert.equal((await node.sqs.receiveMessage({ QueueUrl: late.QueueUrl })).Messages.length, 1);
+    await open("#/schedules/default?view=failing", node);
+    await refreshedUntil(page.getByRole("table", { name: "Recent failures" }).getByText("once (deleted)"));
 
     await page.goto("about:blank");
     await node.stop();

@@ -37,6 +37,9 @@ test("a new user makes a queue, sends, looks, learns why dead letters came, and 
   await button(page, "Create queue").click();
   await field(dialog, "Name").fill(name);
   await dialog.getByLabel("Use a dead-letter queue").check();
+  await field(dialog, "Dead-letter queue").fill(`${name}-dead.fifo`);
+  await dialog.getByText("Only a FIFO queue can have a FIFO dead-letter queue.").waitFor();
+  await field(dialog, "Dead-letter queue").fill("");
   await field(dialog, "Maximum receives").fill("2");
   await button(dialog, "Create queue").click();
   await said(page, `Created ${name} and ${name}-dead.`);

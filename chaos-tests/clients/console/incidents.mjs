@@ -26,14 +26,22 @@ async function look(page, name) {
   await axe(page);
 }
 
-test("the alert leads to the message that blocks its group, and it is moved away in flight", async ({ page, open }) => {
+test("the alert leads to the message that blocks its group, it is moved in flight, and the next is named", async ({
+  page,
+  open,
+}) => {
   const [name, other] = [`${unique("steps")}.fifo`, `${unique("parked")}.fifo`];
   const Attributes = { FifoQueue: "true", ContentBasedDeduplication: "true" };
   const { QueueUrl } = await sqs.createQueue({ QueueName: name, Attributes });
   const parked = (await sqs.createQueue({ QueueName: other, Attributes })).QueueUrl;
   for (const MessageBody of ["poison", "next"])
     await sqs.sendMessage({ QueueUrl, MessageBody, MessageGroupId: MARKUP });
-  for (const VisibilityTimeout of [0, 0, 0, 0, 0, 600]) await sqs.receiveMessage({ QueueUrl, VisibilityTimeout });
+  async function failSixTimes() {
+    for (const VisibilityTimeout of [0, 0, 0, 0, 0, 600]) await sqs.receiveMessage({ QueueUrl, VisibilityTimeout });
+  }
+  await failSixTimes();
+  await sqs.sendMessage({ QueueUrl, MessageBody: "poison too", MessageGroupId: "other" });
+  await failSixTimes();
 
   await open();
   const health = page.getByRole("region", { name: "Health" });
@@ -49,7 +57,6 @@ test("the alert leads to the message that blocks its group, and it is moved away
   await button(page, "Move this message").click();
   const dialog = page.getByRole("dialog");
   await field(dialog, "Destination queue").fill(other);
-  await dialog.getByLabel("Include messages in flight").check();
   await look(page, "move");
   await button(dialog, `Move 1 message to ${other}`).click();
   await said(page, `Moved 1 message to ${other}.`);
@@ -57,6 +64,8 @@ test("the alert leads to the message that blocks its group, and it is moved away
   await until(() => readyIn(parked));
   const [next] = (await sqs.receiveMessage({ QueueUrl })).Messages;
   assert.equal(next.Body, "next");
+  await link(page, "Overview").click();
+  await refreshedUntil(health.getByText(`${name} has a blocked message group: message 3 was received 6 times.`));
   await page.goto("about:blank");
   for (const url of [QueueUrl, parked]) await sqs.deleteQueue({ QueueUrl: url });
 });
@@ -99,6 +108,8 @@ test(`the alert leads to the one phone of ${PHONES} that was not reached`, { con
   const subscriptions = page.getByRole("table", { name: "Subscriptions" });
   await search.fill("+1 555");
   await page.getByText("Subscription not found").waitFor();
+  await page.keyboard.type("0");
+  assert.equal(await search.inputValue(), "+1 5550");
   await search.fill(refused.replace("555", " (555) "));
   await button(page, `Actions for ${refused}`).waitFor();
   await subscriptions.getByText(/^Failed .*not a mobile number/).waitFor();

@@ -257,6 +257,43 @@ test("what is typed is what the SDK receives", async ({ t, page, open, tolerate 
   assert.equal(Attributes.ApproximateNumberOfMessagesDelayed, "1");
 });
 
+test("a duplicate is not reported as sent, and a lost answer not as a failure", async ({ t, page, open, tolerate }) => {
+  const fifo = await queue(t, { FifoQueue: "true", ContentBasedDeduplication: "true" });
+  await fifo.send("earlier", { MessageGroupId: "table-7", MessageDeduplicationId: "used" });
+  await open(`${fifo.tab}?act=send`);
+  await field(page, "Body").fill("later");
+  await field(page, "Message group ID").fill("table-7");
+  for (const [id, copies, answer] of [
+    ["used", "1", "Nothing was stored. The queue dropped 1 duplicate."],
+    ["", "5", /Sent 1 of 5 at .* The queue dropped 4 duplicates\./],
+  ]) {
+    await field(page, "Deduplication ID").fill(id);
+    await field(page, "Copies").fill(copies);
+    await page.keyboard.press("Enter");
+    await page.locator(".message-sent[aria-busy=false]").getByText(answer).waitFor();
+    await button(page, "View earlier message").waitFor();
+  }
+
+  tolerate(/ERR_FAILED/);
+  await page.route("**/api/SendMessage", (route) => route.abort());
+  await button(page, "Send 5 messages").click();
+  await page.getByRole("dialog").getByText("It may have carried out the request").waitFor();
+});
+
+test("a message that was moved to the dead-letter queue is redriven with the others", async ({ t, page, open }) => {
+  const [work, dead] = await withDeadLetters(t);
+  await work.fill(2);
+  await open(`${work.tab}?message=1`);
+  await button(page, "Move this message").click();
+  await field(page, "Destination queue").fill(dead.name);
+  await button(page, `Move 1 message to ${dead.name}`).click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await until(async () => (await work.receive({ VisibilityTimeout: 0 })).length === 0);
+  await open(`${dead.tab}?act=redrive`);
+  await button(page, "Redrive 2 messages to their source queues").click();
+  assert.deepEqual(orders(await work.take(2)).sort(), [1, 2]);
+});
+
 test("a queue that has moved shows its messages, and why it moved", async ({ t, page, open }) => {
   const moved = await queue(t);
   const { queue: before } = await api("GetSeries", { queueUrl: moved.QueueUrl });
@@ -305,9 +342,11 @@ test("exactly the selected messages go, and one in flight is named", async ({ t,
   assert.deepEqual(orders(await dead.receive({ MaxNumberOfMessages: 1 })), [1]);
   await confirm(`Redrive 3 messages to ${work.name}`, 2);
   await page.getByRole("alert").getByText("Skipped message 1: it is in flight.").waitFor();
+  await page.getByRole("status").getByText(`Moved 2 of 3 messages back to ${work.name}.`).waitFor();
   await axe(page);
   await choose("Delete", 1, 3);
-  await confirm("Permanently delete 2 messages", 3);
+  await page.getByText("1 message is in flight, and will stay.").waitFor();
+  await confirm("Permanently delete 1 message", 3);
   await choose("Move", 5);
   await field(page, "Destination queue").fill(other.name);
   await confirm(`Move 1 message to ${other.name}`, 5);

@@ -8,7 +8,7 @@ import { fill, press, see } from "./topic-steps.mjs";
 
 const SCRIPT = "<img src=x onerror=alert(1)>";
 
-test("a device is found by its token, and a test push tells what became of it", async ({ page, open }) => {
+test("a device is found by its token in any case, and a test push tells what became of it", async ({ page, open }) => {
   const [Name, dialog] = [unique("shop"), page.getByRole("dialog")];
   const { PlatformApplicationArn } = await sns.createPlatformApplication({
     Name,
@@ -17,7 +17,7 @@ test("a device is found by its token, and a test push tells what became of it", 
   });
   const { EndpointArn } = await sns.createPlatformEndpoint({
     PlatformApplicationArn,
-    Token: "a-token",
+    Token: "0a1b2c3d",
     CustomUserData: SCRIPT,
   });
   await open("#/topics");
@@ -26,7 +26,7 @@ test("a device is found by its token, and a test push tells what became of it", 
   await fill(dialog, "Device token", "another");
   await press(dialog, "Find device");
   await see(dialog, "No endpoint has this token.");
-  await fill(dialog, "Device token", " a-token ");
+  await fill(dialog, "Device token", " 0A1B2C3D ");
   await press(dialog, "Find device");
   await see(dialog, EndpointArn);
   await see(dialog, SCRIPT);

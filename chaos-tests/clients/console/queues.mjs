@@ -1,5 +1,6 @@
 // The list of queues, a queue's settings, and the acts that cannot be undone. Run by overview.test.mjs.
 import assert from "node:assert/strict";
+import { arnOf, conflicts, finish } from "./event-steps.mjs";
 import { axe, nodes, sqs, test, unique, until } from "./harness.mjs";
 import {
   attributesOf,
@@ -180,6 +181,49 @@ test("settings show a change before it is saved; tags and policy stay text", asy
   tolerate(/status of 40[04]/);
   await sqs.deleteQueue({ QueueUrl });
   await refreshedUntil(page.getByText(`${name} was deleted`));
+});
+
+test("settings and policy keep their edits, write nothing else, and notice another's change", async ({
+  page,
+  open,
+}) => {
+  const name = unique("shared");
+  const [first, second] = [`${name}-first`, `${name}-second`];
+  const redrive = (dead, maxReceiveCount) => ({ deadLetterTargetArn: arnOf("sqs", dead), maxReceiveCount });
+  const urls = [await queueWith(first, 0), await queueWith(second, 0)];
+  const QueueUrl = await queueWith(name, 0, { RedrivePolicy: JSON.stringify(redrive(first, 9)) });
+  const [target, receives] = [
+    page.getByRole("combobox", { name: "Dead-letter queue" }),
+    field(page, "Maximum receives"),
+  ];
+  await open(`#/queues/${name}/settings`);
+  for (const typed of ["", second]) await target.fill(typed);
+  assert.equal(await receives.inputValue(), "9");
+  await target.fill(first);
+  await receives.fill("3");
+  for (const typed of ["5", "0"]) await field(page, "Delivery delay").fill(typed);
+  const Attributes = { DelaySeconds: "7", RedrivePolicy: JSON.stringify(redrive(second, 9)) };
+  await sqs.setQueueAttributes({ QueueUrl, Attributes });
+
+  await link(page, "Policy and tags").click();
+  await button(page, "Edit policy").click();
+  await page.getByRole("textbox").fill('{"Statement": []}');
+  await sqs.addPermission({ QueueUrl, Label: "theirs", AWSAccountIds: ["111111111111"], Actions: ["SendMessage"] });
+  await conflicts(page, "Save policy", "the policy");
+
+  await link(page, "Settings").click();
+  await button(page, "Review and save").click();
+  await conflicts(page, "Save 1 change", 'the setting "Redrive policy"');
+  await button(page, "Discard").click();
+  await until(async () => (await target.inputValue()) === second);
+  await receives.fill("3");
+  await button(page, "Review and save").click();
+  await finish(page, "Save 1 change");
+  const saved = await attributesOf(QueueUrl);
+  assert.deepEqual([JSON.parse(saved.RedrivePolicy), saved.DelaySeconds], [redrive(second, 3), "7"]);
+  assert.match(saved.Policy, /theirs/);
+  await page.goto("about:blank");
+  for (const url of [QueueUrl, ...urls]) await sqs.deleteQueue({ QueueUrl: url });
 });
 
 test("the selected queues are tagged and deleted, and no other", { slow: true }, async ({ page, open }) => {

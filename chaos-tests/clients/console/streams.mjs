@@ -1,6 +1,7 @@
 // Streams: the screens, the dialogs and the record browser.
 import assert from "node:assert/strict";
-import { api, axe, nodes, test, unique } from "./harness.mjs";
+import { conflicts } from "./event-steps.mjs";
+import { api, axe, nodes, test, unique, until } from "./harness.mjs";
 import { leaseTable } from "./leases.mjs";
 import { button, field, link, refreshedUntil, said, title } from "./steps.mjs";
 
@@ -44,9 +45,16 @@ test("a stream is created, written to, resharded, read, found and deleted", asyn
 
   await button(page, "Search").click();
   await page.keyboard.type(`${name}\n`);
-  await button(page, "More").click();
-  await button(page, "Change retention").click();
-  await field(dialog, "Retention").fill("48");
+  async function typeRetention() {
+    await button(page, "More").click();
+    await button(page, "Change retention").click();
+    await field(dialog, "Retention").fill("48");
+  }
+  await typeRetention();
+  await api("IncreaseStreamRetentionPeriod", { StreamName: name, RetentionPeriodHours: 30 });
+  await conflicts(page, "Change retention", "the stream");
+  await page.getByText("1 d 6 h", { exact: true }).waitFor();
+  await typeRetention();
   await button(dialog, "Change retention").click();
   await page.getByText("2 d", { exact: true }).waitFor();
 
@@ -58,6 +66,38 @@ test("a stream is created, written to, resharded, read, found and deleted", asyn
   assert.equal((await api("ListStreamStats", { contains: name })).streams, undefined);
   await open(`#/streams/${name}`);
   await page.getByText("Stream not found").waitFor();
+});
+
+test("one shard is split, and a starting time is checked and kept", { context: { timezoneId: "Asia/Tokyo" } }, async ({
+  page,
+  open,
+  tolerate,
+}) => {
+  tolerate(/status of 400.*GetShardIterator/);
+  const name = unique("hot");
+  await api("CreateStream", { StreamName: name, ShardCount: 2 });
+  await open(`#/streams/${name}`);
+  await button(page, "Split shard 0").click();
+  await button(page, "Split shard").click();
+  await page.getByRole("row", { name: /^Shard 3 25\.0 to 50\.0 %/ }).waitFor();
+
+  await link(page, "Shard 0").click();
+  await field(page, "Start").selectOption("At a time");
+  for (const [time, answer] of [
+    ["2020-02-31 09:00", "There is no such time."],
+    ["2090-01-01 09:00", "This time is in the future."],
+    ["2020-01-01 09:00", "The shard is closed"],
+  ]) {
+    await field(page, "Time (local)").fill(time);
+    await button(page, "Show records").click();
+    await page.getByText(answer).waitFor();
+  }
+  await link(page, "Continue in shard 3").click();
+  await page.getByText("New records appear as they arrive.").waitFor();
+  assert.match(await field(page, "Time (local)").inputValue(), /^2020-01-01 09:00/);
+  await button(page, "Shortcuts and preferences").click();
+  await page.getByRole("dialog").getByLabel("UTC").check();
+  await until(async () => (await field(page, "Time (UTC)").inputValue()).startsWith("2020-01-01 00:00"));
 });
 
 test("a stream shows how far its applications are behind, and who holds each lease", async ({ page, open }) => {

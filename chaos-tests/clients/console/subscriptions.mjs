@@ -1,5 +1,6 @@
 // The dead letters of subscriptions, and the settings of subscriptions and topics. Run by topics.test.mjs.
 import assert from "node:assert/strict";
+import { conflicts } from "./event-steps.mjs";
 import { newHook, newQueue, newTopic, subscribe } from "./fan-out.mjs";
 import { axe, nodes, picture, sns, sqs, test, unique, until } from "./harness.mjs";
 import { refreshedUntil } from "./steps.mjs";
@@ -80,7 +81,13 @@ test("after a restart, a subscription's dead letters are dated by the newest", {
   assert.ok(number * (unit === "s" ? 1 : 60) <= oldestSeconds - 8, `${reasons[0].text}, oldest ${oldestSeconds} s`);
 });
 
-test("a subscription is edited, and a topic's settings, policy and tags are changed", async ({ t, page, open }) => {
+test("a subscription is edited, and a topic's settings, policy and tags are changed", async ({
+  t,
+  page,
+  open,
+  tolerate,
+}) => {
+  tolerate(/status of 400.*SetTopicAttributes/);
   const [topic, queue, dead] = [
     await newTopic(unique("edited")),
     await newQueue(unique("q")),
@@ -96,8 +103,20 @@ test("a subscription is edited, and a topic's settings, policy and tags are chan
   const { RawMessageDelivery, RedrivePolicy } = await attributesOf(arn);
   assert.deepEqual([RawMessageDelivery, JSON.parse(RedrivePolicy).deadLetterTargetArn], ["true", dead.arn]);
 
+  await choose(page, queue.name, "Edit subscription");
+  await fill(page, "Dead-letter queue", queue.name);
+  await sns.setSubscriptionAttributes({ SubscriptionArn: arn, AttributeName: "RedrivePolicy", AttributeValue: "" });
+  await conflicts(page, "Save", "the subscription");
+
   await page.getByRole("link", { name: "Settings" }).click();
   await fill(page, "Display name", "Tea shop");
+  await fill(page, "Delivery policy", '{"http": {"defaultHealthyRetryPolicy": {"numRetries": -1}}}');
+  await press(page, "Review and save");
+  await press(page, "Save 2 changes");
+  await see(page.getByRole("alert"), "DeliveryPolicy");
+  assert.ok(!(await sns.getTopicAttributes({ TopicArn: topic.arn })).Attributes.DisplayName);
+  await confirm(page, "Cancel");
+  await fill(page, "Delivery policy", "");
   await fill(page, "Maximum message size", "64");
   await press(page, "Review and save");
   await confirm(page, "Save 2 changes");
@@ -109,6 +128,16 @@ test("a subscription is edited, and a topic's settings, policy and tags are chan
   const policy = { ...JSON.parse(await page.getByRole("textbox").inputValue()), Id: "edited" };
   await page.getByRole("textbox").fill(JSON.stringify(policy));
   await confirm(page, "Save policy");
+  await see(page.locator("pre"), '"edited"');
+  await press(page, "Edit policy");
+  await page.getByRole("textbox").fill(JSON.stringify({ ...policy, Id: "late" }));
+  await sns.addPermission({
+    TopicArn: topic.arn,
+    Label: "theirs",
+    AWSAccountId: ["111111111111"],
+    ActionName: ["Publish"],
+  });
+  await conflicts(page, "Save policy", "the policy");
   const { Attributes } = await sns.getTopicAttributes({ TopicArn: topic.arn });
   assert.deepEqual(
     [Attributes.DisplayName, Attributes.MaximumMessageSize, JSON.parse(Attributes.Policy).Id],

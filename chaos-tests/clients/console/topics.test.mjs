@@ -1,6 +1,7 @@
 // Topics and the topology. What the page does is checked with the SDK.
 
 import assert from "node:assert/strict";
+import { conflicts } from "./event-steps.mjs";
 import { FILTERS, newHook, newQueue, newShop, newTopic, subscribe } from "./fan-out.mjs";
 import { api, axe, nodes, sns, sqs, test, unique, until } from "./harness.mjs";
 import "./subscriptions.mjs";
@@ -24,6 +25,11 @@ test("a topic is made, subscribed to, published to with a preview, and deleted",
   await confirm(page, "Create topic");
   await see(page, "No subscriptions");
   const { TopicArn } = (await sns.listTopics({})).Topics.find((each) => each.TopicArn.endsWith(name));
+  await open("#/topics?act=new", nodes.at(-1));
+  await fill(dialog, "Name", name);
+  await press(dialog, "Create topic");
+  await see(dialog, `A topic named ${name} already exists.`);
+  await open(`#/topics/${name}`, nodes.at(-1));
 
   await press(page, "Subscribe");
   await fill(dialog, "Queue", "misspelt");
@@ -32,6 +38,12 @@ test("a topic is made, subscribed to, published to with a preview, and deleted",
   await see(dialog, "The queue misspelt does not exist.");
   await fill(dialog, "Queue", review.name);
   await confirm(page, "Subscribe");
+  await see(page, "amount > 100");
+  await press(page, "Subscribe");
+  await fill(dialog, "Queue", review.name);
+  await press(dialog, "Subscribe");
+  await see(dialog, "is already subscribed, with the filter amount > 100.");
+  await confirm(page, "Cancel");
 
   await press(page, "Publish");
   await fill(dialog, "Subject", SCRIPT);
@@ -47,6 +59,7 @@ test("a topic is made, subscribed to, published to with a preview, and deleted",
   const { Message, Subject, MessageId } = await take(review);
   assert.deepEqual([Message, Subject], ["a cup of tea", SCRIPT]);
   await see(dialog, MessageId);
+  assert.equal(await dialog.getByRole("link", { name: "Trace message" }).getAttribute("href"), `#/trace/${MessageId}`);
   await axe(page);
   await confirm(page, "Done");
   await see(page, "1 in the last minute");
@@ -75,6 +88,8 @@ test("a filter is tried and changed, to the body and back, and its subscription 
   const stored = () => attributesOf(arn).then((all) => `${all.FilterPolicyScope} ${all.FilterPolicy}`);
   await open(`#/topics/${topic.name}`);
   await press(page, "amount > 100");
+  await fill(dialog, "Filter policy", '{"amount":100}');
+  await see(dialog.getByRole("alert"), /"amount" needs a list of values, as in {"amount": \[100]}\.$/);
   await fill(dialog, "Filter policy", '{"cup":{"size":[2]}}');
   await see(dialog.getByRole("alert"), "does not support nested");
   await press(dialog, "Message body");
@@ -89,6 +104,16 @@ test("a filter is tried and changed, to the body and back, and its subscription 
   await press(dialog, "Message attributes");
   await confirm(page, "Save filter");
   assert.equal(await stored(), 'MessageAttributes {"size":[2]}');
+
+  await press(page, "size = 2");
+  await fill(dialog, "Filter policy", '{"size":[3]}');
+  await sns.setSubscriptionAttributes({
+    SubscriptionArn: arn,
+    AttributeName: "FilterPolicy",
+    AttributeValue: '{"size":[4]}',
+  });
+  await conflicts(page, "Save filter", "the filter");
+  assert.equal(await stored(), 'MessageAttributes {"size":[4]}');
 
   await choose(page, queue.name, "Unsubscribe");
   await confirm(page, `Unsubscribe ${queue.name}`);
@@ -106,7 +131,11 @@ test("an archive is replayed, twice from the same moment", { slow: true }, async
   await press(page, "Publish");
   await fill(page, "Body", "room 7");
   await fill(page, "Message group ID", "rooms");
-  await press(page.getByRole("dialog"), "Publish");
+  for (const answer of ["Published at", "Dropped as a duplicate"]) {
+    await fill(page, "Deduplication ID", "once");
+    await press(page.getByRole("dialog"), "Publish");
+    await see(page.getByRole("dialog"), answer);
+  }
   await confirm(page, "Done");
   await subscribe(topic, queue);
   await page.keyboard.press("r");

@@ -54,6 +54,7 @@ export const DIALOGS = [
   ["new-stream", "#/streams", "dialog", "Create stream"],
   ["put-record", "#/streams/page-views", "dialog", "Put record"],
   ["reshard", "#/streams/page-views", "dialog", "Reshard"],
+  ["split", "#/streams/page-views?act=split&shard=shardId-000000000000", "dialog"],
   ["retention", "#/streams/page-views", "dialog", "More", "Change retention"],
   ["delete-stream", "#/streams/page-views", "dialog", "More", "Delete stream"],
   ["new-schedule", "#/schedules", "dialog", "Create schedule"],

@@ -1,4 +1,7 @@
 import {
+  formatJson
+} from "./shared-json.js";
+import {
   $,
   Badge,
   Button,
@@ -21,7 +24,6 @@ import {
   call,
   count,
   duration,
-  formatJson,
   href,
   principalName,
   s,

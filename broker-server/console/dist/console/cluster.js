@@ -1,4 +1,7 @@
 import {
+  useEdits
+} from "./shared-edits.js";
+import {
   $,
   ActDialog,
   Button,
@@ -24,6 +27,7 @@ import {
   call,
   count,
   duration,
+  inSteps,
   percent,
   plural,
   s,
@@ -121,22 +125,24 @@ var settingsOf = ({ settings, partitions }) => ({
   zone: settings?.leaderZone ?? "",
   partitions: String(partitions.length - 1)
 });
-async function save(old, next) {
-  return next.zone !== old.zone && await call("ChangeSettings", { leaderZone: next.zone }), next.replicas !== old.replicas && await call("ChangeSettings", { replicas: Number(next.replicas) }), next.partitions !== old.partitions && await call("AddPartitions", { total: Number(next.partitions) }), "Settings saved. The cluster applies them gradually.";
-}
 function SettingsDialog({ cluster, zones, may, onClose }) {
-  let [edits, setEdits] = s({}), old = settingsOf(cluster), next = { ...old, ...edits }, field = (key) => ({
-    value: next[key],
-    onChange: (value) => setEdits({ ...edits, [key]: value })
-  }), fewer = Number(next.replicas) < Number(old.replicas), same = JSON.stringify(old) === JSON.stringify(next);
+  let old = settingsOf(cluster), load = async () => settingsOf((await call("GetClusterMap", {})).cluster ?? cluster), { field, changed, changes, check } = useEdits(old, load), [zone, replicas, partitions] = [changed("zone"), changed("replicas"), changed("partitions")], fewer = !!replicas && Number(replicas.to) < Number(old.replicas);
+  async function save() {
+    await check(() => "the cluster");
+    let settings = { leaderZone: zone?.to, replicas: replicas && Number(replicas.to) };
+    return await inSteps([
+      partitions && ["the partitions", () => call("AddPartitions", { total: Number(partitions.to) })],
+      (zone || replicas) && ["the other settings", () => call("ChangeSettings", settings)]
+    ]), "Settings saved. The cluster applies them gradually.";
+  }
   return a(
     ActDialog,
     {
       title: "Cluster settings",
       button: "Save",
       danger: fewer,
-      disabled: same,
-      act: () => save(old, next),
+      disabled: changes.length === 0,
+      act: save,
       onClose,
       children: [
         may("tern:ChangeSettings") && a($, { children: [
@@ -145,7 +151,7 @@ function SettingsDialog({ cluster, zones, may, onClose }) {
             {
               label: "Leader zone",
               hint: "The preferred zone for partition leaders. Choose the zone where your clients run.",
-              options: [["", "Any zone"], ...zones.map((zone) => [zone, visible(zone)])],
+              options: [["", "Any zone"], ...zones.map((zone2) => [zone2, visible(zone2)])],
               ...field("zone")
             }
           ),
@@ -161,7 +167,7 @@ function SettingsDialog({ cluster, zones, may, onClose }) {
         ] }),
         fewer && a(Notice, { tone: "warn", children: [
           "The extra replicas will be deleted.",
-          next.replicas === "1" && " With a single replica, a disk failure loses messages."
+          replicas?.to === "1" && " With a single replica, a disk failure loses messages."
         ] }),
         may("tern:AddPartitions") && a(
           TextField,

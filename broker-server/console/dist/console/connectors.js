@@ -5,7 +5,8 @@ import {
 import {
   ConnectorTable,
   Readers,
-  named
+  named,
+  unlessDenied
 } from "./shared-table.js";
 import {
   $,
@@ -51,7 +52,11 @@ function All({ name = "" }) {
         },
         type
       )),
-      matching === 0 && a(Card, { children: a(Empty, { icon: "connector", title: find ? "No results" : "No connectors", children: "A connector, such as a delivery stream or a webhook, moves data into or out of the cluster." }) }),
+      matching === 0 && a(Card, { children: unlessDenied(
+        types,
+        "connector",
+        a(Empty, { icon: "connector", title: find ? "No results" : "No connectors", children: "A connector, such as a delivery stream or a webhook, moves data into or out of the cluster." })
+      ) }),
       (matching > PAGE_ROWS || page > 0) && a(Pager, { page, total: matching, onChange: (next) => setParams({ page: next }) })
     ] }) })
   ] });

@@ -421,6 +421,16 @@ function useCell(source) {
   return d2(() => (setSeen(source.get()), source.listen(() => setSeen(source.get()))), [source]), source.get();
 }
 
+var REWORDINGS = [
+  [
+    /^(Invalid Schedule Expression|Parameter ScheduleExpression is not valid).*/s,
+    '$& Cron has six fields, and either the day or the weekday is "?", as in cron(0 2 * * ? *). A rate is written as rate(5 minutes).'
+  ],
+  [/("[^"]*") must be an object or an array.*/s, '$1 needs a list of values, as in {"amount": [100]}.'],
+  [/\s+at \[Source: .*; line: (\d+), column: (\d+)\]/s, " (line $1, column $2)"],
+  [/^The timestampInMillis parameter cannot be greater.*/s, "This time is in the future. Choose an earlier one."]
+], explained = (message) => REWORDINGS.reduce((text, [words, plain]) => text.replace(words, plain), message);
+
 var SHAPES = {
   GetOverviewResult: { severity: ["WELL"], sentence: [""], conditions: [[], "Condition"], care: [[], "QueueFigures"], busiest: [[], "QueueFigures"], totals: [null, "Totals"], series: [null, "Series"], moves: [[], "RunningMove"], incomplete: [!1], problems: [[], "Place"], problemsTotal: [0], aboutFirstProblem: [!1], cause: [""] },
   GetClusterMapResult: { cluster: [null, "DescribeClusterResult"], nodes: [[], "NodeFigures"], encrypted: [!1], checks: [[], "ProductionCheck"] },
@@ -491,7 +501,7 @@ var SHAPES = {
   TopicSeries: { firstMillis: [0], stepMillis: [0], published: [[]], filteredOut: [[]], failed: [[]] },
   RecipientFailure: { endpoint: [""], messageId: [""], failure: [""], detail: [""], failedMillis: [0], retrying: [!1], recovered: [!1] },
   FilterVerdict: { subscriptionArn: [""], protocol: [""], endpoint: [""], gets: [!1], why: [""], filter: [""], subscribers: [0] },
-  Link: { from: [0], to: [0], kind: ["SUBSCRIPTION"], label: [""], subscriptionArn: [""], denied: [!1] },
+  Link: { from: [0], to: [0], kind: ["SUBSCRIPTION"], label: [""], subscriptionArn: [""], denied: [!1], paused: [!1] },
   StreamStats: { name: [""], arn: [""], status: [""], onDemand: [!1], createdMillis: [0], denied: [!1], openShards: [0], retentionHours: [0], maxRecordKib: [0], consumers: [0] },
   ShardStats: { id: [""], parents: [[]], firstHashKey: [""], lastHashKey: [""], closedMillis: [0], partition: [0], lastRecordMillis: [0] },
   ApplicationLag: { name: [""], kind: ["KCL"], table: [""], uncertain: [!1], shards: [[], "ShardLag"] },
@@ -520,7 +530,7 @@ var SHAPES = {
   BroadcastFigures: { messageId: [""], publishedMillis: [0], delivered: [0], waiting: [0], failed: [0], retried: [0], filtered: [0], finished: [!1], paused: [!1] },
   ShardLag: { shardId: [""], state: ["NO_POSITION"], owner: [""] },
   ConnectorStatus: { severity: ["WELL"], state: [""], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], totals: [{}], reason: [""], failures: [[], "DeliveryFailure"] },
-  ResourceRoute: { source: [""], condition: [""], target: [""], deadLetterQueue: [""], schedules: [0] },
+  ResourceRoute: { source: [""], condition: [""], target: [""], deadLetterQueue: [""], schedules: [0], paused: [!1] },
   Account: { id: [""], name: [""] },
   Policy: { account: [""], name: [""], document: [""] },
   Group: { account: [""], name: [""], policies: [[]] },
@@ -590,7 +600,7 @@ async function call(operation, request, signal) {
   if (silentSinceMillis.set(0), !response.ok) {
     response.status === 401 && operation !== "GetSession" && doubts.set(doubts.get() + 1);
     let code = String(answer.__type ?? "").replace(/.*#/, "");
-    throw new ApiError(code, String(answer.message ?? code), response.status);
+    throw new ApiError(code, explained(String(answer.message ?? code)), response.status);
   }
   return fillZeros(operation, answer), answer;
 }
@@ -643,6 +653,14 @@ function repeat(step) {
 }
 
 var announcement = cell(void 0), announce = (text) => announcement.set({ text });
+async function inSteps(steps) {
+  let done = [];
+  for (let [what, write] of steps.filter((step) => !!step))
+    await write().catch((thrown) => {
+      let error = asApiError(thrown);
+      throw done.length && (error.message = `Saved ${done.join(", ")}, but stopped at ${what}. ${error.message}`, refreshAll()), error;
+    }), done.push(what);
+}
 function useAct() {
   let [state, setState] = s2({ busy: !1 }), running = _2(!1);
   async function run(work) {
@@ -652,7 +670,8 @@ function useAct() {
       let result = await work();
       return typeof result == "string" && announce(result), setState({ busy: !1 }), refreshAll(), !0;
     } catch (thrown) {
-      return setState({ busy: !1, error: asApiError(thrown) }), !1;
+      let error = asApiError(thrown);
+      return error.status === 0 && (error.message += " It may have carried out the request, so check before you repeat it."), setState({ busy: !1, error }), !1;
     } finally {
       running.current = !1;
     }
@@ -783,7 +802,10 @@ function iso(millis) {
   let behindMillis = utc.get() ? 0 : new Date(millis).getTimezoneOffset() * 6e4;
   return new Date(millis - behindMillis).toJSON() ?? "";
 }
-var clock = (millis, upTo = "seconds") => iso(millis).slice(11, { minutes: 16, seconds: 19, millis: 23 }[upTo]), moment = (millis) => iso(millis).slice(0, 23).replace("T", " ") + (utc.get() ? " UTC" : ""), dateTime = (millis) => moment(millis).replace(/\.\d+/, ""), UNSEEN = /[\p{Cc}\p{Bidi_Control}\u200b\u2028\u2029\u2060\ufeff]/gu;
+var clock = (millis, upTo = "seconds") => iso(millis).slice(11, { minutes: 16, seconds: 19, millis: 23 }[upTo]), moment = (millis) => iso(millis).slice(0, 23).replace("T", " ") + (utc.get() ? " UTC" : ""), dateTime = (millis) => moment(millis).replace(/\.\d+/, ""), withOwnTimes = (reason) => reason.replace(
+  /\((\d\d)\/(\d\d)\/(\d\d) ([\d:]{8})\)/g,
+  (_3, day, month, year, time) => `(${dateTime(Date.parse(`20${year}-${month}-${day}T${time}Z`))})`
+), UNSEEN = /[\p{Cc}\p{Bidi_Control}\u200b\u2028\u2029\u2060\ufeff]/gu;
 function visible(text, lines = !1) {
   return text.replace(UNSEEN, (character) => {
     if (lines && (character === `
@@ -1621,7 +1643,7 @@ function Porch({ title, hint, children }) {
     a3("p", { class: "hint", children: hint })
   ] });
 }
-function SignIn() {
+function SignIn({ ended }) {
   let [accessKey, setAccessKey] = s2(""), [secret, setSecret] = s2(""), { run, busy, error } = useAct();
   function submit(event) {
     event.preventDefault(), run(() => call("SignIn", { accessKey: accessKey.trim(), secret }));
@@ -1632,6 +1654,7 @@ function SignIn() {
       title: "Sign in",
       hint: "Sign in with an access key for this cluster. The console does not store your secret access key.",
       children: a3("form", { class: "stack", onSubmit: submit, children: [
+        ended && a3(Notice, { alert: !0, children: "Your session has ended. That happens after 12 hours, or when its access key is disabled, deleted or changed." }),
         a3(TextField, { label: "Access key ID", required: !0, autocomplete: "username", value: accessKey, onChange: setAccessKey }),
         a3(
           TextField,
@@ -2206,8 +2229,8 @@ function namesOf2(draft) {
   };
 }
 function errorsOf(draft) {
-  let { name, deadName } = namesOf2(draft);
-  return { name: flawOf(name), deadName: draft.deadLetters && !flawOf(name) ? flawOf(deadName) : void 0 };
+  let { name, deadName, fifo } = namesOf2(draft), ofDeadName = !fifo && isFifo(draft.deadName.trim()) ? "Only a FIFO queue can have a FIFO dead-letter queue." : flawOf(deadName);
+  return { name: flawOf(name), deadName: draft.deadLetters && !flawOf(name) ? ofDeadName : void 0 };
 }
 var isInvalid = (draft) => Object.values(errorsOf(draft)).some(Boolean), exists = (name) => call("ListQueues", { QueueNamePrefix: name, MaxResults: 1 }).then(
   ({ QueueUrls }) => QueueUrls.map(nameOf).includes(name),
@@ -2467,7 +2490,7 @@ function Why({ problem }) {
     a3(Status, { severity }),
     a3("div", { children: [
       a3("a", { class: "name", href: problemHref(problem), children: a3(Text, { children: name }) }),
-      a3("p", { class: "muted", children: sentence(note) }),
+      a3("p", { class: "muted", children: sentence(withOwnTimes(note)) }),
       a3(Group, { reason: messageReason(problem.queue?.reasons) })
     ] })
   ] });
@@ -2658,401 +2681,6 @@ function FirstQueue() {
   ] }) : null;
 }
 
-var isBinary = (type) => type.startsWith("Binary"), filled = (attributes) => attributes.filter(({ name, value }) => name || value), utf8Bytes = (text) => new TextEncoder().encode(text).length;
-function fromBase64(text) {
-  try {
-    return atob(text);
-  } catch {
-    return;
-  }
-}
-var toWire = (attributes) => Object.fromEntries(
-  filled(attributes).map(({ name, type, value }) => [
-    name,
-    isBinary(type) ? { DataType: type, BinaryValue: btoa(fromBase64(value) ?? "") } : { DataType: type, StringValue: value }
-  ])
-), fromWire = (wire) => Object.entries(wire).map(([name, { DataType = "", StringValue, BinaryValue }]) => ({
-  name,
-  type: DataType,
-  value: (isBinary(DataType) ? BinaryValue : StringValue) ?? ""
-}));
-function attributeMistake(attributes) {
-  let names = new Set();
-  for (let { name, type, value } of filled(attributes)) {
-    if (names.has(name)) return `Each attribute needs a unique name: '${name}' is used twice.`;
-    if (isBinary(type) && fromBase64(value) === void 0)
-      return `The value of attribute '${name}' is not valid base64.`;
-    names.add(name);
-  }
-}
-var messageBytes = (body, attributes) => filled(attributes).reduce(
-  (sum, { name, type, value }) => sum + utf8Bytes(name + type) + (isBinary(type) ? (fromBase64(value) ?? "").length : utf8Bytes(value)),
-  utf8Bytes(body)
-), newId = () => Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(16).padStart(2, "0")).join(""), FIELDS = [
-  ["group", /MessageGroupId/],
-  ["deduplicationId", /MessageDeduplicationId/],
-  ["delay", /DelaySeconds/],
-  ["attributes", /\battributes?\s/i],
-  ["body", /message ?body|must be shorter|message too long|empty message/i]
-], fieldOf = (error) => FIELDS.find(([, words]) => words.test(error ?? ""))?.[0], asTyped = (text) => text.replace(/\r\n?/g, `
-`);
-function edited(text, typed) {
-  if (!text.includes("\r")) return typed;
-  let units = text.match(/\r\n|./gs) ?? [], shown = asTyped(text), shorter = Math.min(shown.length, typed.length), head = 0;
-  for (; head < shorter && shown[head] === typed[head]; ) head++;
-  let tail = 0;
-  for (; tail < shorter - head && shown.at(-1 - tail) === typed.at(-1 - tail); ) tail++;
-  let kept = units.slice(0, head).join("") + typed.slice(head, typed.length - tail) + units.slice(units.length - tail).join("");
-  return asTyped(kept) === typed ? kept : typed;
-}
-
-var TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]|\s+|[^\s{}[\],:"]+/g;
-function parseJson(text) {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return;
-  }
-}
-var tokensOf = (json) => json.match(TOKEN) ?? [];
-function formatJson(text) {
-  if (parseJson(text) === void 0) return;
-  let formatted = "", depth = 0, before = "";
-  for (let token of tokensOf(text).filter((each) => each.trim())) {
-    let opened = before === "{" || before === "[", closes = token === "}" || token === "]";
-    opened && depth++;
-    let breaks = depth <= 20 && (before === "," || opened !== closes);
-    closes && depth--, breaks && (formatted += `
-${"  ".repeat(depth)}`), formatted += token === ":" ? ": " : token, before = token;
-  }
-  return formatted;
-}
-
-function BodyField({
-  label = "Body",
-  value,
-  onChange,
-  bytes: bytes2,
-  limitBytes,
-  error
-}) {
-  let isJson = A2(() => parseJson(value) !== void 0, [value]), aside = a3("span", { class: "row", children: [
-    a3("span", { class: classes("hint", bytes2 > limitBytes && "bad"), children: [
-      bytes(bytes2),
-      " of ",
-      bytes(limitBytes),
-      bytes2 > limitBytes && ": too large"
-    ] }),
-    a3(Button, { small: !0, disabled: !isJson, onClick: () => onChange(formatJson(value) ?? value), children: "Format JSON" })
-  ] });
-  return a3(
-    TextField,
-    {
-      label,
-      aside,
-      rows: 6,
-      autofocus: !0,
-      error,
-      value: asTyped(value),
-      onChange: (typed) => onChange(edited(value, typed))
-    }
-  );
-}
-var TYPES = ["String", "Number", "Binary"];
-function AttributeFields({
-  attributes,
-  onChange,
-  types = TYPES,
-  error
-}) {
-  let all = _2(null);
-  function resize(list, focus) {
-    onChange(list), queueMicrotask(() => all.current?.querySelector(focus)?.focus());
-  }
-  let row = (attribute, at) => {
-    let change = (part) => onChange(attributes.with(at, { ...attribute, ...part })), which = `attribute ${at + 1}`, typed = asTyped(attribute.value);
-    return a3("div", { class: "message-attribute", children: [
-      a3(
-        TextField,
-        {
-          hideLabel: !0,
-          label: `Name of ${which}`,
-          placeholder: "Name",
-          value: attribute.name,
-          onChange: (name) => change({ name })
-        }
-      ),
-      a3(
-        SelectField,
-        {
-          hideLabel: !0,
-          label: `Type of ${which}`,
-          options: [...new Set([...types, attribute.type])].map((type) => [type, visible(type)]),
-          value: attribute.type,
-          onChange: (type) => change({ type })
-        }
-      ),
-      a3(
-        TextField,
-        {
-          hideLabel: !0,
-          label: `Value of ${which}`,
-          placeholder: isBinary(attribute.type) ? "Value in base64" : "Value",
-          rows: typed.includes(`
-`) ? 2 : void 0,
-          value: typed,
-          onChange: (value) => change({ value: edited(attribute.value, value) })
-        }
-      ),
-      a3(
-        Button,
-        {
-          kind: "quiet",
-          icon: "close",
-          label: `Remove ${which}`,
-          onClick: () => resize(attributes.toSpliced(at, 1), ":scope > p > button")
-        }
-      )
-    ] }, at);
-  };
-  return a3("fieldset", { ref: all, class: "stack tight message-attributes", children: [
-    a3("legend", { children: "Attributes" }),
-    attributes.map(row),
-    error && a3("p", { class: "hint bad", role: "alert", children: visible(error) }),
-    a3("p", { children: a3(
-      Button,
-      {
-        small: !0,
-        icon: "plus",
-        onClick: () => resize([...attributes, { name: "", type: "String", value: "" }], ".message-attribute:last-of-type input"),
-        children: "Add attribute"
-      }
-    ) })
-  ] });
-}
-function FifoFields(props) {
-  return a3("div", { class: "fields", children: [
-    a3(
-      TextField,
-      {
-        label: "Message group ID",
-        hint: "Messages in the same group are delivered in order.",
-        error: props.groupError,
-        value: props.group,
-        onChange: props.onGroup
-      }
-    ),
-    a3(
-      TextField,
-      {
-        label: "Deduplication ID",
-        hint: "Messages that repeat an ID within 5 minutes are dropped as duplicates.",
-        error: props.deduplicationError,
-        value: props.deduplicationId,
-        onChange: props.onDeduplicationId,
-        aside: a3("button", { type: "button", class: "link label", onClick: () => props.onDeduplicationId(newId()), children: "Generate" })
-      }
-    )
-  ] });
-}
-
-var MOST_SENDS = 100, draftOf = (message) => ({
-  body: message?.Body ?? "",
-  attributes: fromWire(message?.MessageAttributes ?? {}),
-  group: message?.Attributes.MessageGroupId ?? "",
-  trace: message?.Attributes.AWSTraceHeader,
-  deduplicationId: newId(),
-  delay: "",
-  times: "1",
-  lines: !1,
-  keep: !0
-}), bodiesOf = ({ body, lines }) => lines && body.trim() ? body.split(/\r?\n/).filter(Boolean) : [body], countOf = (draft) => bodiesOf(draft).length * (Number(draft.times) || 1);
-function sendsOf(draft, fifo) {
-  let length = countOf(draft), mistake = length > MOST_SENDS ? `You can send at most ${MOST_SENDS} messages at a time.` : attributeMistake(draft.attributes);
-  if (mistake) throw new Error(mistake);
-  let bodies = bodiesOf(draft);
-  return Array.from({ length }, (_3, at) => ({
-    MessageBody: bodies[at % bodies.length],
-    MessageAttributes: toWire(draft.attributes),
-    MessageSystemAttributes: draft.trace ? { AWSTraceHeader: { DataType: "String", StringValue: draft.trace } } : void 0,
-    MessageGroupId: draft.group || void 0,
-    MessageDeduplicationId: fifo && draft.deduplicationId ? draft.deduplicationId + (length > 1 ? `-${at + 1}` : "") : void 0,
-    DelaySeconds: draft.delay ? Number(draft.delay) : void 0
-  }));
-}
-
-var LARGEST_BYTES = 1048576, unsent;
-function useSending(name, like) {
-  let key = [session.account, session.name, name, like?.MessageId].join(), [draft, setDraft] = s2(() => unsent?.key === key ? unsent.draft : draftOf(like)), [sent, setSent] = s2(), newest = _2(draft);
-  function change(part) {
-    newest.current = { ...newest.current, ...part }, unsent = { key, draft: newest.current }, setDraft(newest.current);
-  }
-  async function send(to) {
-    setSent(void 0);
-    let sends = sendsOf(draft, to.endsWith(".fifo"));
-    for (let [at, each] of sends.entries()) {
-      let last = await call("SendMessage", { ...each, QueueUrl: queueUrl(to) });
-      setSent({ to, count: at + 1, of: sends.length, millis: Date.now(), last });
-    }
-    let untouched = newest.current === draft;
-    change({
-      deduplicationId: draft.deduplicationId && newId(),
-      ...untouched && !draft.keep && { body: "", attributes: [] }
-    }), untouched && (unsent = void 0);
-  }
-  return { draft, change, sent, send };
-}
-function SendDialog({ name, like, onClose }) {
-  let { draft, change, sent, send } = useSending(name, like), [to, setTo] = s2(nameOf(like?.Attributes.DeadLetterQueueSourceArn ?? name)), { run, busy, error } = useAct();
-  d2(() => {
-    document.querySelector(":modal [role=alert]")?.scrollIntoView({ block: "center" });
-  }, [error]);
-  let field = fieldOf(error?.message), count2 = countOf(draft), footer = a3($, { children: [
-    a3("div", { class: "message-sent", "aria-live": "polite", "aria-busy": busy, children: sent && a3(SentNotice, { sent, onLook: onClose }) }),
-    !field && a3(ErrorNotice, { error }),
-    a3("div", { class: "grow", children: a3(Checkbox, { label: "Keep contents after sending", value: draft.keep, onChange: (keep) => change({ keep }) }) }),
-    a3(Button, { kind: "primary", icon: "send", submit: !0, busy, children: count2 > 1 ? `Send ${plural(count2, "message")}` : "Send" })
-  ] });
-  return a3(Dialog, { wide: !0, title: `Send to ${to}`, onClose, onSubmit: () => run(() => send(to)), footer, children: [
-    like && a3(Copying, { name, like, to, onChange: setTo }),
-    a3(Contents, { to, draft, change, errors: field ? { [field]: error?.message } : {} })
-  ] });
-}
-function Copying({
-  name,
-  like,
-  to,
-  onChange
-}) {
-  let source = nameOf(like.Attributes.DeadLetterQueueSourceArn ?? "");
-  return a3("div", { class: "row", children: [
-    source && a3(
-      Choice,
-      {
-        label: "Send to",
-        options: [
-          [source, `Source queue (${source})`],
-          [name, `This queue (${name})`]
-        ],
-        value: to,
-        onChange
-      }
-    ),
-    a3("p", { class: "hint", children: "This sends a new message. The original stays in the queue." })
-  ] });
-}
-function Contents(props) {
-  let { to, draft, change, errors } = props, may = useMay(queueArn(to), ["sqs:GetQueueAttributes"]), request = { QueueUrl: queueUrl(to), AttributeNames: ["MaximumMessageSize"] }, { data } = usePoll("GetQueueAttributes", may("sqs:GetQueueAttributes") ? request : void 0, {
-    everyMillis: 0
-  });
-  return a3($, { children: [
-    a3("div", { class: "stack tight", children: [
-      a3(
-        BodyField,
-        {
-          value: draft.body,
-          onChange: (body) => change({ body }),
-          error: errors.body,
-          bytes: messageBytes(draft.body, draft.attributes),
-          limitBytes: Number(data?.Attributes.MaximumMessageSize ?? LARGEST_BYTES)
-        }
-      ),
-      a3(
-        Checkbox,
-        {
-          label: "Send each line as a separate message",
-          value: draft.lines,
-          onChange: (lines) => change({ lines })
-        }
-      )
-    ] }),
-    a3(
-      AttributeFields,
-      {
-        attributes: draft.attributes,
-        onChange: (attributes) => change({ attributes }),
-        error: errors.attributes
-      }
-    ),
-    a3("div", { class: "message-options", children: [
-      a3(Options, { ...props }),
-      a3(
-        TextField,
-        {
-          label: "Copies",
-          type: "number",
-          min: 1,
-          max: MOST_SENDS,
-          hint: `1 to ${MOST_SENDS}.`,
-          value: draft.times,
-          onChange: (times) => change({ times })
-        }
-      )
-    ] })
-  ] });
-}
-function Options({ to, draft, change, errors }) {
-  let onGroup = (group) => change({ group });
-  return to.endsWith(".fifo") ? a3(
-    FifoFields,
-    {
-      group: draft.group,
-      onGroup,
-      groupError: errors.group,
-      deduplicationId: draft.deduplicationId,
-      onDeduplicationId: (deduplicationId) => change({ deduplicationId }),
-      deduplicationError: errors.deduplicationId
-    }
-  ) : a3("div", { class: "fields", children: [
-    a3(
-      TextField,
-      {
-        label: "Delay in seconds",
-        type: "number",
-        min: 0,
-        hint: "0 to 900. Leave empty to use the queue's delivery delay.",
-        error: errors.delay,
-        value: draft.delay,
-        onChange: (delay) => change({ delay })
-      }
-    ),
-    a3(
-      TextField,
-      {
-        label: "Message group ID",
-        hint: "Optional. Enables fair queuing, so that a busy group does not delay other groups.",
-        error: errors.group,
-        value: draft.group,
-        onChange: onGroup
-      }
-    )
-  ] });
-}
-function SentNotice({ sent: { to, count: count2, of, millis, last }, onLook }) {
-  let may = useMay(queueArn(to), ["sqs:ReceiveMessage"]);
-  function look() {
-    onLook(), go(queueHref(to, "messages", { order: "newest", q: last.MessageId, seek: !0 }));
-  }
-  return a3(
-    Notice,
-    {
-      tone: count2 === of ? "ok" : "info",
-      actions: may("sqs:ReceiveMessage") && a3(Button, { small: !0, onClick: look, children: "View message" }),
-      children: [
-        "Sent ",
-        of > 1 && `${count2} of ${of}, the last `,
-        "at ",
-        clock(millis),
-        a3("p", { class: "hint", children: [
-          "Message ID ",
-          last.MessageId,
-          last.SequenceNumber && `, sequence number ${last.SequenceNumber}`
-        ] })
-      ]
-    }
-  );
-}
-
 var DURATIONS = [
   ["900", "15 minutes"],
   ["3600", "1 hour"],
@@ -3125,7 +2753,7 @@ function DeleteDialog({ name, onClose }) {
   );
 }
 
-var ACTS = {
+var SendDialog = lazy(async () => (await import("./messages.js")).SendDialog), ACTS = {
   send: { label: "Send", icon: "send", danger: !1, Dialog: SendDialog },
   redrive: { label: "Redrive", icon: "redrive", danger: !1, Dialog: RedriveDialog },
   record: { label: "Record for tracing", icon: "search", danger: !1, Dialog: RecordDialog },
@@ -3372,8 +3000,7 @@ function TagDialog({
 }) {
   let [key, setKey] = s2(""), [value, setValue] = s2(""), what = names.length === 1 ? names[0] : plural(names.length, "queue");
   async function act2() {
-    for (let name of names) await tag(name, key, value);
-    return `Tagged ${what}.`;
+    return await inSteps(names.map((name) => [name, () => tag(name, key, value)])), `Tagged ${what}.`;
   }
   return a3(ActDialog, { title: `Tag ${what}`, button: "Set tag", act: act2, onClose, children: a3("div", { class: "fields", children: [
     a3(
@@ -3712,7 +3339,7 @@ function Toast() {
 }
 
 function Console() {
-  let [entered, setEntered] = s2(!1), occasion = `${useCell(doubts)} ${useCell(silentSinceMillis)}`, poll = useLoad(
+  let [entered, setEntered] = s2(!1), wasSignedIn = _2(!1), occasion = `${useCell(doubts)} ${useCell(silentSinceMillis)}`, poll = useLoad(
     occasion,
     async (signal) => {
       let answer = await call("GetSession", {}, signal);
@@ -3722,7 +3349,7 @@ function Console() {
     },
     { everyMillis: 0, keep: !0 }
   );
-  return !poll.data && !poll.error ? a3(Loading, {}) : entered ? session.closed && !session.signedIn ? a3(SignIn, {}) : a3(Frame, {}, `${session.account} ${session.name}`) : a3(Waiting, { poll });
+  return !poll.data && !poll.error ? a3(Loading, {}) : entered ? (wasSignedIn.current ||= session.signedIn, session.closed && !session.signedIn ? a3(SignIn, { ended: wasSignedIn.current }) : a3(Frame, {}, `${session.account} ${session.name}`)) : a3(Waiting, { poll });
 }
 
 var applyTheme = () => document.documentElement.setAttribute("data-theme", theme.get());
@@ -3739,8 +3366,10 @@ export {
   A2 as A,
   asApiError,
   call,
+  refreshAll,
   useLoad,
   usePoll,
+  inSteps,
   useAct,
   a3 as a,
   Icon,
@@ -3760,6 +3389,7 @@ export {
   clock,
   moment,
   dateTime,
+  withOwnTimes,
   visible,
   sentence,
   capitalized,
@@ -3838,20 +3468,6 @@ export {
   AttributeField,
   ReceivesField,
   Why,
-  fromBase64,
-  toWire,
-  fromWire,
-  attributeMistake,
-  messageBytes,
-  newId,
-  fieldOf,
-  parseJson,
-  tokensOf,
-  formatJson,
-  BodyField,
-  AttributeFields,
-  FifoFields,
-  SendDialog,
   RecordDialog,
   principalName,
   tagQueue,

@@ -9,8 +9,16 @@ import {
   NAME,
   State,
   WAITING,
-  named
+  named,
+  unlessDenied
 } from "./shared-table.js";
+import {
+  changedMeanwhile
+} from "./shared-edits.js";
+import {
+  formatJson,
+  parseJson
+} from "./shared-json.js";
 import {
   $,
   ActDialog,
@@ -49,16 +57,16 @@ import {
   count,
   dateTime,
   duration,
-  formatJson,
   go,
   href,
   hrefWith,
+  inSteps,
   moment,
   nameOf,
   pageOf,
   pager,
-  parseJson,
   plural,
+  queueUrl,
   s,
   sentence,
   session,
@@ -71,7 +79,8 @@ import {
   usePoll,
   useRoute,
   utc,
-  visible
+  visible,
+  withOwnTimes
 } from "./console.js";
 
 var arnOf = (service, resource) => `arn:aws:${service}:${session.region}:${session.account}:${resource}`, groupArn = (name) => arnOf("scheduler", `schedule-group/${name}`), scheduleArn = (group, name) => arnOf("scheduler", `schedule/${group}/${name}`), busArn = (name) => arnOf("events", `event-bus/${name}`), ruleArn = (bus, name) => arnOf("events", `rule/${bus === "default" ? "" : `${bus}/`}${name}`), alarmArn = (name) => arnOf("cloudwatch", `alarm:${name}`), KINDS = {
@@ -110,7 +119,16 @@ function converted(value, key) {
   if (!value.trim() || !Number.isFinite(Number(value))) throw new Error(`${key} must be a number.`);
   return Number(value);
 }
-var requestOf = (draft) => converted(draft, ""), LABELS = {
+var requestOf = (draft) => converted(draft, "");
+function isPast(expression, timeZone) {
+  let [, day, time] = /^at\((\d{4}-\d\d-\d\d)T(\d\d:[\d:]+)\)$/.exec(expression) ?? [];
+  try {
+    return !!day && `${day} ${time}` < (new Date()).toLocaleString("sv", { timeZone: timeZone || "UTC" });
+  } catch {
+    return !1;
+  }
+}
+var LABELS = {
   Arn: "Target",
   Id: "ID",
   RoleArn: "Role",
@@ -175,8 +193,8 @@ function useForm({ noun, name, defaults, load: load2 }) {
 async function store({ noun, name, load: load2, nameOf: nameOf2, save: save5 }, { draft, stored }) {
   let checked = name ?? nameOf2?.(draft), current = checked ? await load2(checked) : void 0;
   if (current && !stored) throw new Error(`The ${noun} ${checked} already exists. Edit it, or choose another name.`);
-  if (changesOf(stored, current).length > 0)
-    throw new Error(`The ${noun} ${checked} was changed or deleted while you edited it. Cancel, and edit it again.`);
+  if (stored && !current) throw new Error(`The ${noun} ${checked} was deleted while you edited it.`);
+  if (changesOf(stored, current).length > 0) throw changedMeanwhile(`the ${noun} ${checked}`);
   return await save5(requestOf(draft), stored), stored ? `Saved the ${noun} ${name}.` : `Created the ${noun}.`;
 }
 function Editor(props) {
@@ -250,20 +268,33 @@ function ArnFields({ form, path, kinds = ALL_KINDS, onKind }) {
     kind === "ARN" ? a(TextField, { ...field, required: !0 }) : a(NameField, { ...field, required: !0, kind })
   ] });
 }
+function FifoWarning({ arn }) {
+  let may = useMay(arn, ["sqs:GetQueueAttributes"]), request = { QueueUrl: queueUrl(nameOf(arn)), AttributeNames: ["ContentBasedDeduplication"] }, { data } = usePoll("GetQueueAttributes", may("sqs:GetQueueAttributes") ? request : void 0, {
+    everyMillis: 0
+  });
+  return !data || data.Attributes.ContentBasedDeduplication === "true" ? null : a(Notice, { tone: "bad", alert: !0, children: [
+    "Every delivery to ",
+    nameOf(arn),
+    " will fail until you turn on content-based deduplication in its settings."
+  ] });
+}
 function TargetFields({ form, path, ofRule }) {
   let field = (member) => form.field(`${path}.${member}`), arn = field("Arn").value, service = arn.split(":")[2], group = field("SqsParameters.MessageGroupId"), isFifo = service === "sqs" && arn.endsWith(".fifo");
   function clearParameters() {
     for (let each of ["Sqs", "Kinesis", "EventBridge"]) form.set(`${path}.${each}Parameters`, void 0);
   }
-  return a("div", { class: "fields", children: [
-    a(ArnFields, { form, path: `${path}.Arn`, onKind: clearParameters }),
-    a(NameField, { ...field("DeadLetterConfig.Arn"), kind: "queue", placeholder: "None" }),
-    (isFifo || group.value) && a(TextField, { ...group, required: isFifo }),
-    service === "kinesis" && a(TextField, { ...field(`KinesisParameters.PartitionKey${ofRule ? "Path" : ""}`), required: !ofRule }),
-    service === "events" && !ofRule && a($, { children: [
-      a(TextField, { ...field("EventBridgeParameters.Source"), required: !0 }),
-      a(TextField, { ...field("EventBridgeParameters.DetailType"), required: !0 })
-    ] })
+  return a($, { children: [
+    a("div", { class: "fields", children: [
+      a(ArnFields, { form, path: `${path}.Arn`, onKind: clearParameters }),
+      a(NameField, { ...field("DeadLetterConfig.Arn"), kind: "queue", placeholder: "None" }),
+      (isFifo || group.value) && a(TextField, { ...group, required: isFifo }),
+      service === "kinesis" && a(TextField, { ...field(`KinesisParameters.PartitionKey${ofRule ? "Path" : ""}`), required: !ofRule }),
+      service === "events" && !ofRule && a($, { children: [
+        a(TextField, { ...field("EventBridgeParameters.Source"), required: !0 }),
+        a(TextField, { ...field("EventBridgeParameters.DetailType"), required: !0 })
+      ] })
+    ] }),
+    isFifo && kindOf(arn) === "queue" && a(FifoWarning, { arn })
   ] });
 }
 function RetryFields({ form, path }) {
@@ -593,7 +624,7 @@ function Alarms() {
       actions: mayCreate && a(CreateButton, { noun: "alarm" }),
       children: [
         a(Search, {}),
-        a(Loaded, { poll, children: ({ resources, matching }) => a(
+        a(Loaded, { poll, children: ({ resources, matching, types }) => a(
           ConnectorTable,
           {
             title: "Alarms",
@@ -601,7 +632,7 @@ function Alarms() {
             columns: ALARM_COLUMNS,
             rows: resources,
             footer: pager(search.page, matching),
-            empty
+            empty: unlessDenied(types, "alarm", empty)
           }
         ) }),
         act === "new-alarm" && mayCreate && a(AlarmEditor, {})
@@ -649,7 +680,7 @@ function Details({ alarm, summary }) {
         " ",
         !!sinceSeconds && `since ${dateTime(sinceSeconds * 1e3)}`
       ] }),
-      a("p", { children: a(Text, { children: problem || StateReason }) })
+      a("p", { children: a(Text, { children: withOwnTimes(problem || StateReason) }) })
     ] }),
     a(Failures, { failures: summary?.status?.failures, item: "notification" }),
     mayChart && a(AlarmChart, { alarm }),
@@ -660,7 +691,9 @@ function Details({ alarm, summary }) {
   ] });
 }
 function Pause({ name, pauses }) {
-  let act = () => call(pauses ? "DisableAlarmActions" : "EnableAlarmActions", { AlarmNames: [name] });
+  async function act() {
+    if (await call(pauses ? "DisableAlarmActions" : "EnableAlarmActions", { AlarmNames: [name] }), !await loadAlarm(name)) throw new Error(`The alarm ${name} does not exist.`);
+  }
   return a(PauseDialog, { name: `the actions of ${name}`, path: "Actions", pauses, act, children: "While its actions are paused, the alarm still changes its state, but does not notify its topics and functions." });
 }
 var ACTIONS = [
@@ -873,11 +906,11 @@ async function listRules(bus, search, signal) {
   let all = await list();
   if (all.matching > PAGE_ROWS) return { ...await list(busArn(bus)), lacksScheduled: !0 };
   let resources = all.resources.filter(({ name }) => !name.includes("/"));
-  return { resources, matching: resources.length, lacksScheduled: !1 };
+  return { ...all, resources, matching: resources.length, lacksScheduled: !1 };
 }
 function Rules({ bus }) {
   let search = useSearch(), poll = useLoad(JSON.stringify(search), (signal) => listRules(bus, search, signal), { keep: !0 }), empty = search.contains ? a(Empty, { icon: "search", title: "No matching rules" }) : a(Empty, { icon: "filter", title: "No rules yet", children: "A rule sends the events that match its pattern to up to five targets. A bus drops events that match no rule." });
-  return a(Loaded, { poll, children: ({ resources, matching, lacksScheduled }) => a($, { children: [
+  return a(Loaded, { poll, children: ({ resources, matching, types, lacksScheduled }) => a($, { children: [
     a(
       ConnectorTable,
       {
@@ -886,7 +919,7 @@ function Rules({ bus }) {
         rows: bus ? resources.map((each) => ({ ...each, name: each.name.replace(/.*\//, "") })) : resources,
         total: matching,
         footer: pager(search.page, matching),
-        empty
+        empty: unlessDenied(types, "rule", empty)
       }
     ),
     lacksScheduled && a("p", { class: "hint", children: [
@@ -999,11 +1032,15 @@ function topicPosition(stored) {
   return at < 0 ? actions.length : at;
 }
 async function save3({ Email, ...alarm }, stored) {
-  let TopicArn = alarm.AlarmActions[topicPosition(stored)] ?? "";
-  kindOf(TopicArn) === "topic" && (Email || !stored?.AlarmActions.includes(TopicArn)) && await call("CreateTopic", { Name: nameOf(TopicArn) }), Email && await call("Subscribe", { TopicArn, Protocol: "email", Endpoint: Email.trim() }), changesOf(stored, alarm).length > 0 && await call("PutMetricAlarm", alarm);
+  let TopicArn = alarm.AlarmActions[topicPosition(stored)] ?? "", needsTopic = kindOf(TopicArn) === "topic" && (!!Email || !stored?.AlarmActions.includes(TopicArn));
+  await inSteps([
+    needsTopic && ["the topic", () => call("CreateTopic", { Name: nameOf(TopicArn) })],
+    !!Email && ["the email address", () => call("Subscribe", { TopicArn, Protocol: "email", Endpoint: Email })],
+    changesOf(stored, alarm).length > 0 && ["the alarm", () => call("PutMetricAlarm", alarm)]
+  ]);
 }
 function Recipients({ form: { field, set, stored } }) {
-  let at = topicPosition(stored), topic = field(`AlarmActions.${at}`), okAt = stored?.OKActions.indexOf(stored.AlarmActions[at] ?? "") ?? 0;
+  let at = topicPosition(stored), topic = field(`AlarmActions.${at}`), okAt = stored?.OKActions.indexOf(stored.AlarmActions[at] ?? "") ?? 0, request = { contains: nameOf(topic.value).slice(0, 80) }, { data, loading } = usePoll("ListTopicFigures", request, { everyMillis: 0, keep: !0 }), found = data?.topics.find(({ arn }) => arn === topic.value), isUnheard = data && !loading && !found?.subscriptions && !found?.denied && !field("Email").value;
   function setTopic(arn) {
     topic.onChange(arn), okAt >= 0 && set(`OKActions.${okAt}`, arn);
   }
@@ -1016,7 +1053,10 @@ function Recipients({ form: { field, set, stored } }) {
           kind: "topic",
           label: "Topic",
           required: !0,
-          hint: "Created if it does not exist.",
+          hint: a($, { children: [
+            "Created if it does not exist. ",
+            isUnheard && a("span", { class: "warn", children: "It has no subscribers yet." })
+          ] }),
           onChange: setTopic
         }
       ),
@@ -1024,6 +1064,7 @@ function Recipients({ form: { field, set, stored } }) {
         TextField,
         {
           ...field("Email"),
+          type: "email",
           hint: "Optional. It is added to the topic's subscribers, and must be confirmed."
         }
       )
@@ -1036,13 +1077,19 @@ function Recipients({ form: { field, set, stored } }) {
   ] });
 }
 function NotifyDialog({ name }) {
-  let [metric, setMetric] = s("backlog"), AlarmName = `${name}-${metric}`, defaults = {
+  let [metric, setMetric] = s("backlog"), [held, setHeld] = s();
+  function switchTo(next, { draft, stored }) {
+    let topics = draft.AlarmActions.slice(topicPosition(stored)).slice(0, 1);
+    setHeld({ Threshold: draft.Threshold, Email: draft.Email, AlarmActions: topics, OKActions: topics }), setMetric(next);
+  }
+  let AlarmName = `${name}-${metric}`, defaults = {
     ...NEW_ALARM,
     AlarmName,
     MetricName: METRICS[metric],
     Dimensions: [{ Name: "QueueName", Value: name }],
     AlarmActions: [topicArn("alarms")],
-    OKActions: [topicArn("alarms")]
+    OKActions: [topicArn("alarms")],
+    ...held
   };
   return a(Editor, { noun: "alarm", name: AlarmName, defaults, load: loadAlarm, save: save3, children: (form) => a($, { children: [
     form.stored && a(Notice, { children: [
@@ -1051,7 +1098,7 @@ function NotifyDialog({ name }) {
       ". You review any changes before they are saved."
     ] }),
     a("div", { class: "fields", children: [
-      a(SelectField, { label: "Metric", options: CHOICES, value: metric, onChange: setMetric }),
+      a(SelectField, { label: "Metric", options: CHOICES, value: metric, onChange: (next) => switchTo(next, form) }),
       a(
         TextField,
         {
@@ -1176,6 +1223,7 @@ function Fields3({ form }) {
         }
       )
     ] }),
+    isPast(field("ScheduleExpression").value, field("ScheduleExpressionTimezone").value) && a(Notice, { tone: "warn", alert: !0, children: "This time has passed. A schedule that is given such a time fires at once." }),
     a(TargetFields, { form, path: "Target" }),
     a(TextField, { ...field("Target.Input"), rows: 3, hint: "Without an input, the target gets a Scheduled Event." }),
     a(TextField, { ...field("Description") }),
@@ -1202,17 +1250,19 @@ async function save4(settings, stored) {
   await call(stored ? "scheduler.UpdateSchedule" : "scheduler.CreateSchedule", settings), go(href(["schedules", settings.GroupName ?? "", settings.Name ?? ""]), "replace");
 }
 function ScheduleEditor({ group: GroupName, name }) {
+  let defaults = {
+    GroupName,
+    ScheduleExpressionTimezone: utc.get() ? "UTC" : Intl.DateTimeFormat().resolvedOptions().timeZone,
+    ActionAfterCompletion: "NONE",
+    FlexibleTimeWindow: { Mode: "OFF" },
+    Target: { RoleArn: NO_ROLE }
+  };
   return a(
     Editor,
     {
       noun: "schedule",
       name,
-      defaults: name ? void 0 : {
-        GroupName,
-        ActionAfterCompletion: "NONE",
-        FlexibleTimeWindow: { Mode: "OFF" },
-        Target: { RoleArn: NO_ROLE }
-      },
+      defaults: name ? void 0 : defaults,
       load: (Name) => call("scheduler.GetSchedule", { GroupName, Name }).catch(unlessMissing),
       save: save4,
       children: (form) => a(Fields3, { form })
@@ -1305,7 +1355,7 @@ function Groups() {
     hide: at ? "narrow" : void 0,
     cell: ({ status }) => a(Count, { value: status?.totals[label] })
   }));
-  return a(Loaded, { poll, children: ({ resources, matching }) => a(
+  return a(Loaded, { poll, children: ({ resources, matching, types }) => a(
     ConnectorTable,
     {
       title: "Groups",
@@ -1313,7 +1363,7 @@ function Groups() {
       rows: resources,
       total: matching,
       footer: pager(search.page, matching),
-      empty: a(Empty, { icon: "search", title: "No groups found" })
+      empty: unlessDenied(types, "schedule group", a(Empty, { icon: "search", title: "No groups found" }))
     }
   ) });
 }

@@ -1,4 +1,9 @@
 import {
+  AttributeFields,
+  BodyField,
+  FifoFields
+} from "./shared-message-fields.js";
+import {
   Body,
   envelopeOf,
   publishedIn
@@ -6,6 +11,17 @@ import {
 import {
   named
 } from "./shared-table.js";
+import {
+  UNLESS_DUPLICATE,
+  attributeMistake,
+  fieldOf,
+  fromWire,
+  mayBeDuplicate,
+  messageBytes,
+  newId,
+  toWire
+} from "./shared-draft.js";
+import "./shared-json.js";
 import {
   $,
   ActDialog,
@@ -16,7 +32,9 @@ import {
   Choice,
   CopyButton,
   Count,
+  Dialog,
   Empty,
+  ErrorNotice,
   Fact,
   Facts,
   Loaded,
@@ -26,9 +44,9 @@ import {
   QueueField,
   SearchField,
   SelectField,
-  SendDialog,
   Table,
   Text,
+  TextField,
   Time,
   _,
   a,
@@ -41,7 +59,7 @@ import {
   count,
   d,
   duration,
-  fromWire,
+  go,
   href,
   hrefWith,
   moment,
@@ -55,6 +73,7 @@ import {
   session,
   setParams,
   topicHref,
+  useAct,
   useFeeders,
   useLoad,
   useMay,
@@ -216,6 +235,218 @@ function useScan(question) {
   };
 }
 
+var MOST_SENDS = 100, draftOf = (message) => ({
+  body: message?.Body ?? "",
+  attributes: fromWire(message?.MessageAttributes ?? {}),
+  group: message?.Attributes.MessageGroupId ?? "",
+  trace: message?.Attributes.AWSTraceHeader,
+  deduplicationId: newId(),
+  delay: "",
+  times: "1",
+  lines: !1,
+  keep: !0
+}), bodiesOf = ({ body, lines }) => lines && body.trim() ? body.split(/\r?\n/).filter(Boolean) : [body], countOf = (draft) => bodiesOf(draft).length * (Number(draft.times) || 1);
+function sendsOf(draft, fifo) {
+  let length = countOf(draft), mistake = length > MOST_SENDS ? `You can send at most ${MOST_SENDS} messages at a time.` : attributeMistake(draft.attributes);
+  if (mistake) throw new Error(mistake);
+  let bodies = bodiesOf(draft);
+  return Array.from({ length }, (_2, at) => ({
+    MessageBody: bodies[at % bodies.length],
+    MessageAttributes: toWire(draft.attributes),
+    MessageSystemAttributes: draft.trace ? { AWSTraceHeader: { DataType: "String", StringValue: draft.trace } } : void 0,
+    MessageGroupId: draft.group || void 0,
+    MessageDeduplicationId: fifo && draft.deduplicationId ? draft.deduplicationId + (length > 1 ? `-${at + 1}` : "") : void 0,
+    DelaySeconds: draft.delay ? Number(draft.delay) : void 0
+  }));
+}
+
+var LARGEST_BYTES = 1048576;
+async function newestNumber(name) {
+  let request = { queueUrl: queueUrl(name), newestFirst: !0, maxMessages: 1, previewBytes: 1 }, page = await call("BrowseMessages", request).catch(() => {
+  });
+  return page?.parts === 1 && page.messages[0]?.peeked?.number || 0;
+}
+var unsent;
+function useSending(name, like) {
+  let key = [session.account, session.name, name, like?.MessageId].join(), [draft, setDraft] = s(() => unsent?.key === key ? unsent.draft : draftOf(like)), [sent, setSent] = s(), newest = _(draft), answeredIds = _(new Set()).current;
+  function change(part) {
+    newest.current = { ...newest.current, ...part }, unsent = { key, draft: newest.current }, setDraft(newest.current);
+  }
+  async function send(to, mayLook) {
+    setSent(void 0);
+    let sends = sendsOf(draft, to.endsWith(".fifo")), unsure = mayBeDuplicate(to, draft.deduplicationId), before = unsure && mayLook ? await newestNumber(to) : 0, duplicates = 0;
+    for (let [at, each] of sends.entries()) {
+      let last = await call("SendMessage", { ...each, QueueUrl: queueUrl(to) }), isDuplicate = answeredIds.has(last.MessageId) || Number(last.SequenceNumber) <= before;
+      answeredIds.add(last.MessageId), duplicates += Number(isDuplicate), setSent({ to, count: at + 1, of: sends.length, millis: Date.now(), last, duplicates, isDuplicate, unsure });
+    }
+    let untouched = newest.current === draft;
+    change({
+      deduplicationId: draft.deduplicationId && newId(),
+      ...untouched && !draft.keep && { body: "", attributes: [] }
+    }), untouched && (unsent = void 0);
+  }
+  return { draft, change, sent, send };
+}
+function SendDialog({ name, like, onClose }) {
+  let { draft, change, sent, send } = useSending(name, like), [to, setTo] = s(nameOf(like?.Attributes.DeadLetterQueueSourceArn ?? name)), { run, busy, error } = useAct(), mayLook = useMay(queueArn(to), ["sqs:ReceiveMessage"])("sqs:ReceiveMessage");
+  d(() => {
+    document.querySelector(":modal [role=alert]")?.scrollIntoView({ block: "center" });
+  }, [error]);
+  let field = fieldOf(error?.message), count2 = countOf(draft), footer = a($, { children: [
+    a("div", { class: "message-sent", "aria-live": "polite", "aria-busy": busy, children: sent && a(SentNotice, { sent, mayLook, onLook: onClose }) }),
+    !field && a(ErrorNotice, { error }),
+    a("div", { class: "grow", children: a(Checkbox, { label: "Keep contents after sending", value: draft.keep, onChange: (keep) => change({ keep }) }) }),
+    a(Button, { kind: "primary", icon: "send", submit: !0, busy, children: count2 > 1 ? `Send ${plural(count2, "message")}` : "Send" })
+  ] });
+  return a(
+    Dialog,
+    {
+      wide: !0,
+      title: `Send to ${to}`,
+      onClose,
+      onSubmit: () => run(() => send(to, mayLook)),
+      footer,
+      children: [
+        like && a(Copying, { name, like, to, onChange: setTo }),
+        a(Contents, { to, draft, change, errors: field ? { [field]: error?.message } : {} })
+      ]
+    }
+  );
+}
+function Copying({
+  name,
+  like,
+  to,
+  onChange
+}) {
+  let source = nameOf(like.Attributes.DeadLetterQueueSourceArn ?? "");
+  return a("div", { class: "row", children: [
+    source && a(
+      Choice,
+      {
+        label: "Send to",
+        options: [
+          [source, `Source queue (${source})`],
+          [name, `This queue (${name})`]
+        ],
+        value: to,
+        onChange
+      }
+    ),
+    a("p", { class: "hint", children: "This sends a new message. The original stays in the queue." })
+  ] });
+}
+function Contents(props) {
+  let { to, draft, change, errors } = props, may = useMay(queueArn(to), ["sqs:GetQueueAttributes"]), request = { QueueUrl: queueUrl(to), AttributeNames: ["MaximumMessageSize"] }, { data } = usePoll("GetQueueAttributes", may("sqs:GetQueueAttributes") ? request : void 0, {
+    everyMillis: 0
+  });
+  return a($, { children: [
+    a("div", { class: "stack tight", children: [
+      a(
+        BodyField,
+        {
+          value: draft.body,
+          onChange: (body) => change({ body }),
+          error: errors.body,
+          bytes: messageBytes(draft.body, draft.attributes),
+          limitBytes: Number(data?.Attributes.MaximumMessageSize ?? LARGEST_BYTES)
+        }
+      ),
+      a(
+        Checkbox,
+        {
+          label: "Send each line as a separate message",
+          value: draft.lines,
+          onChange: (lines) => change({ lines })
+        }
+      )
+    ] }),
+    a(
+      AttributeFields,
+      {
+        attributes: draft.attributes,
+        onChange: (attributes) => change({ attributes }),
+        error: errors.attributes
+      }
+    ),
+    a("div", { class: "message-options", children: [
+      a(Options, { ...props }),
+      a(
+        TextField,
+        {
+          label: "Copies",
+          type: "number",
+          min: 1,
+          max: MOST_SENDS,
+          hint: `1 to ${MOST_SENDS}.`,
+          value: draft.times,
+          onChange: (times) => change({ times })
+        }
+      )
+    ] })
+  ] });
+}
+function Options({ to, draft, change, errors }) {
+  let onGroup = (group) => change({ group });
+  return to.endsWith(".fifo") ? a(
+    FifoFields,
+    {
+      group: draft.group,
+      onGroup,
+      groupError: errors.group,
+      deduplicationId: draft.deduplicationId,
+      onDeduplicationId: (deduplicationId) => change({ deduplicationId }),
+      deduplicationError: errors.deduplicationId
+    }
+  ) : a("div", { class: "fields", children: [
+    a(
+      TextField,
+      {
+        label: "Delay in seconds",
+        type: "number",
+        min: 0,
+        hint: "0 to 900. Leave empty to use the queue's delivery delay.",
+        error: errors.delay,
+        value: draft.delay,
+        onChange: (delay) => change({ delay })
+      }
+    ),
+    a(
+      TextField,
+      {
+        label: "Message group ID",
+        hint: "Optional. Enables fair queuing, so that a busy group does not delay other groups.",
+        error: errors.group,
+        value: draft.group,
+        onChange: onGroup
+      }
+    )
+  ] });
+}
+function SentNotice({ sent, mayLook, onLook }) {
+  let { to, count: count2, of, millis, last, duplicates, isDuplicate, unsure } = sent, stored = count2 - duplicates;
+  function look() {
+    onLook(), go(queueHref(to, "messages", { order: "newest", q: last.MessageId, seek: !0 }));
+  }
+  return a(
+    Notice,
+    {
+      tone: duplicates ? "warn" : count2 === of ? "ok" : "info",
+      actions: mayLook && a(Button, { small: !0, onClick: look, children: isDuplicate ? "View earlier message" : "View message" }),
+      children: [
+        stored ? `Sent ${of > 1 ? `${stored} of ${of} ` : ""}at ${clock(millis)}.` : "Nothing was stored.",
+        " ",
+        duplicates > 0 ? `The queue dropped ${plural(duplicates, "duplicate")}.` : unsure && UNLESS_DUPLICATE,
+        a("p", { class: "hint", children: [
+          "Message ID ",
+          last.MessageId,
+          last.SequenceNumber && `, sequence number ${last.SequenceNumber}`
+        ] })
+      ]
+    }
+  );
+}
+
 function State({ row }) {
   let left = duration(Math.ceil(row.hiddenMillis / 1e3), 1);
   switch (row.state) {
@@ -263,10 +494,25 @@ async function takeOut({ view, rows, onTaken }, to, inFlight = !1) {
     numbers: rows.map((row) => row.number),
     messageIds: rows.map((row) => row.message.MessageId)
   });
-  return onTaken(skipped), plural(taken.length, "message");
+  return onTaken(skipped), `${skipped.length ? `${taken.length} of ` : ""}${plural(taken.length + skipped.length, "message")}`;
 }
-function InFlight(field) {
-  return a(Checkbox, { label: "Include messages in flight", hint: "A consumer may still be processing them.", ...field });
+function useInFlight(selected) {
+  let { rows } = selected, [inFlight, setInFlight] = s(rows.length === 1), going = rows.filter(({ state }) => inFlight || state !== "IN_FLIGHT"), left = rows.length - going.length;
+  return { box: a($, { children: [
+    a(
+      Checkbox,
+      {
+        label: "Include messages in flight",
+        hint: "A consumer may still be processing them.",
+        value: inFlight,
+        onChange: setInFlight
+      }
+    ),
+    left > 0 && a(Notice, { tone: "warn", children: [
+      plural(left, "message is", "messages are"),
+      " in flight, and will stay."
+    ] })
+  ] }), take: (to) => takeOut({ ...selected, rows: going }, to, inFlight), none: going.length === 0, many: plural(going.length, "message") };
 }
 function RedriveDialog(props) {
   let sources = [...new Set(sourcesOf(props))], to = sources.length === 1 ? sources[0] : sources.every(isQueue) ? plural(sources.length, "queue") : "their sources", many = plural(sourcesOf(props).length, "message"), queues = sources.filter(isQueue).join(", ");
@@ -294,15 +540,15 @@ function RedriveDialog(props) {
   );
 }
 function MoveDialog(props) {
-  let [to, setTo] = s(""), [inFlight, setInFlight] = s(!1), { name } = props.view, many = plural(props.rows.length, "message"), fifo = name.endsWith(".fifo");
+  let [to, setTo] = s(""), { box, take, none, many } = useInFlight(props), { name } = props.view, fifo = name.endsWith(".fifo");
   return a(
     ActDialog,
     {
       title: "Move messages",
       button: `Move ${many}${to && ` to ${to}`}`,
-      disabled: !/^[\w.-]+$/.test(to),
+      disabled: none || !/^[\w.-]+$/.test(to),
       onClose: props.onClose,
-      act: async () => `Moved ${await takeOut(props, queueUrl(to), inFlight)} to ${to}.`,
+      act: async () => `Moved ${await take(queueUrl(to))} to ${to}.`,
       children: [
         a(
           QueueField,
@@ -315,7 +561,7 @@ function MoveDialog(props) {
             onChange: (typed) => setTo(typed.trim())
           }
         ),
-        a(InFlight, { value: inFlight, onChange: setInFlight }),
+        box,
         a("p", { class: "muted", children: AS_NEW }),
         a("p", { children: [
           "This moves ",
@@ -332,17 +578,18 @@ function MoveDialog(props) {
   );
 }
 function DeleteDialog(props) {
-  let [inFlight, setInFlight] = s(!1), many = plural(props.rows.length, "message");
+  let { box, take, none, many } = useInFlight(props);
   return a(
     ActDialog,
     {
       danger: !0,
       title: "Delete messages",
+      disabled: none,
       button: `Permanently delete ${many}`,
       onClose: props.onClose,
-      act: async () => `Deleted ${await takeOut(props, "nowhere", inFlight)}.`,
+      act: async () => `Deleted ${await take("nowhere")}.`,
       children: [
-        a(InFlight, { value: inFlight, onChange: setInFlight }),
+        box,
         a("p", { children: [
           "This deletes ",
           many,
@@ -411,7 +658,7 @@ function Detail({
       {
         what: "this message",
         view,
-        rows: [row],
+        rows: [{ ...row, state: (listed ?? row).state }],
         forSubscriptions: figures?.forSubscriptions,
         onTaken: taken
       }
@@ -778,5 +1025,6 @@ function Toolbar({ view, scan }) {
   ] });
 }
 export {
-  Messages
+  Messages,
+  SendDialog
 };

@@ -1,4 +1,10 @@
 import {
+  useEdits
+} from "./shared-edits.js";
+import {
+  formatJson
+} from "./shared-json.js";
+import {
   $,
   ATTRIBUTES,
   ActDialog,
@@ -28,7 +34,7 @@ import {
   duration,
   exactly,
   flawOfPolicy,
-  formatJson,
+  inSteps,
   isFifo,
   nameOf,
   plural,
@@ -42,7 +48,6 @@ import {
   useAct,
   useLoad,
   useMay,
-  usePoll,
   visible
 } from "./console.js";
 
@@ -99,10 +104,11 @@ function Connect({ name }) {
   ] });
 }
 function Access({ name }) {
-  let QueueUrl = queueUrl(name), may = useMay(queueArn(name), ["sqs:SetQueueAttributes", "sqs:ListQueueTags", "sqs:TagQueue", "sqs:UntagQueue"]), policy = useLoad(name, async (signal) => {
-    let { Attributes } = await call("GetQueueAttributes", { QueueUrl, AttributeNames: ["Policy"] }, signal);
-    return Attributes.Policy ?? "";
-  }), tags = useLoad(
+  let QueueUrl = queueUrl(name), may = useMay(queueArn(name), ["sqs:SetQueueAttributes", "sqs:ListQueueTags", "sqs:TagQueue", "sqs:UntagQueue"]);
+  async function load(signal) {
+    return (await call("GetQueueAttributes", { QueueUrl, AttributeNames: ["Policy"] }, signal)).Attributes;
+  }
+  let tags = useLoad(
     may("sqs:ListQueueTags") ? name : void 0,
     async (signal) => Object.entries((await call("ListQueueTags", { QueueUrl }, signal)).Tags)
   );
@@ -111,7 +117,7 @@ function Access({ name }) {
       Policy,
       {
         name,
-        poll: policy,
+        load,
         save: may("sqs:SetQueueAttributes") && ((text) => call("SetQueueAttributes", { QueueUrl, Attributes: { Policy: text } }))
       }
     ),
@@ -126,43 +132,58 @@ function Access({ name }) {
     )
   ] });
 }
-function Policy({ name, poll, save, required }) {
-  let stored = poll.data ?? "", shown = formatJson(stored) ?? stored, [typed, setTyped] = s();
-  async function act() {
-    return save && await save((typed ?? "").replace(/\n\s*/g, "").trim()), `Saved the policy of ${name}.`;
+function Policy(props) {
+  let { name, save } = props;
+  async function load(signal) {
+    let { Policy: text = "" } = await props.load(signal);
+    return { Policy: formatJson(text) ?? text };
   }
+  let poll = useLoad(name, load), [editing, setEditing] = s(!1);
   return a(
     Card,
     {
       title: "Access policy",
-      actions: save && poll.data !== void 0 && a(Button, { small: !0, onClick: () => setTyped(shown), children: "Edit policy" }),
+      actions: save && poll.data && a(Button, { small: !0, onClick: () => setEditing(!0), children: "Edit policy" }),
       children: [
-        a(Loaded, { poll, children: () => stored ? a(Code, { text: shown }) : a("p", { class: "muted", children: "No access policy is set." }) }),
+        a(Loaded, { poll, children: ({ Policy: text }) => text ? a(Code, { text }) : a("p", { class: "muted", children: "No access policy is set." }) }),
         !session.closed && a("p", { class: "hint", children: "This cluster does not require authentication, so policies are not enforced." }),
-        typed !== void 0 && a(
-          ActDialog,
-          {
-            wide: !0,
-            title: `Access policy of ${name}`,
-            button: typed.trim() || !stored || required ? "Save policy" : "Remove policy",
-            disabled: typed === shown || required && !typed.trim() || !!flawOfPolicy(typed),
-            act,
-            onClose: () => setTyped(void 0),
-            children: a(
-              TextField,
-              {
-                label: "Policy",
-                rows: 16,
-                autofocus: !0,
-                hint: `A JSON policy in the AWS format.${required ? "" : " Leave it empty to remove the policy."}`,
-                error: flawOfPolicy(typed),
-                value: typed,
-                onChange: setTyped
-              }
-            )
-          }
-        )
+        editing && poll.data && a(PolicyDialog, { ...props, stored: poll.data, load, onClose: () => setEditing(!1) })
       ]
+    }
+  );
+}
+function PolicyDialog({
+  name,
+  stored,
+  load,
+  save,
+  required,
+  onClose
+}) {
+  let { field, changes, check } = useEdits(stored, load), typed = field("Policy").value;
+  async function act() {
+    return await check(() => "the policy"), save && await save(typed.replace(/\n\s*/g, "").trim()), `${typed.trim() ? "Saved" : "Removed"} the policy of ${name}.`;
+  }
+  return a(
+    ActDialog,
+    {
+      wide: !0,
+      title: `Access policy of ${name}`,
+      button: typed.trim() || !stored.Policy || required ? "Save policy" : "Remove policy",
+      disabled: changes.length === 0 || required && !typed.trim() || !!flawOfPolicy(typed),
+      act,
+      onClose,
+      children: a(
+        TextField,
+        {
+          label: "Policy",
+          rows: 16,
+          autofocus: !0,
+          hint: `A JSON policy in the AWS format.${required ? "" : " Leave it empty to remove the policy."}`,
+          error: flawOfPolicy(typed),
+          ...field("Policy")
+        }
+      )
     }
   );
 }
@@ -257,21 +278,22 @@ function AllowPolicyFields({ value, disabled, onChange }) {
 }
 
 function Settings({ name, encrypted }) {
-  let attributes = ATTRIBUTES.filter((each) => isFifo(name) || each.group !== "FIFO"), poll = usePoll("GetQueueAttributes", {
-    QueueUrl: queueUrl(name),
-    AttributeNames: attributes.map((each) => each.name)
-  }), may = useMay(queueArn(name), ["sqs:SetQueueAttributes"]);
-  return a(Loaded, { poll, children: ({ Attributes }) => a(
+  let attributes = ATTRIBUTES.filter((each) => isFifo(name) || each.group !== "FIFO"), QueueUrl = queueUrl(name), may = useMay(queueArn(name), ["sqs:SetQueueAttributes"]);
+  async function load(signal) {
+    let request = { QueueUrl, AttributeNames: attributes.map((each) => each.name) }, { Attributes } = await call("GetQueueAttributes", request, signal), { arn, receives } = targetOf(Attributes.RedrivePolicy);
+    return { ...Attributes, RedrivePolicy: arn && redrivePolicy(arn, receives) };
+  }
+  return a(
     SettingsForm,
     {
-      name,
+      arn: queueArn(name),
       attributes,
-      stored: Attributes,
       disabled: !may("sqs:SetQueueAttributes"),
       encrypted,
-      save: (changed) => call("SetQueueAttributes", { QueueUrl: queueUrl(name), Attributes: changed })
+      load,
+      save: (changed) => call("SetQueueAttributes", { QueueUrl, Attributes: changed })
     }
-  ) });
+  );
 }
 function Encryption({ encrypted, children }) {
   return a($, { children: [
@@ -295,22 +317,31 @@ function Encryption({ encrypted, children }) {
     )
   ] });
 }
-function SettingsForm({ name, attributes, stored, disabled, encrypted, save }) {
-  let [typed, setTyped] = s({}), [reviewing, setReviewing] = s(!1), rows = attributes.map((attribute) => {
-    let from = stored[attribute.name] ?? attribute.standard;
-    return { attribute, from, to: typed[attribute.name] ?? from };
-  }), changes = rows.filter(({ from, to }) => from !== to);
+function SettingsForm(props) {
+  async function load(signal) {
+    let all = await props.load(signal);
+    return Object.fromEntries(props.attributes.map(({ name, standard }) => [name, all[name] ?? standard]));
+  }
+  return a(Loaded, { poll: useLoad(props.arn, load), children: (stored) => a(Form, { ...props, load, stored }) });
+}
+function Form({ arn, attributes, stored, disabled, encrypted, load, save }) {
+  let name = nameOf(arn), { field, changed, discard, check } = useEdits(stored, load, arn), [reviewing, setReviewing] = s(!1), changes = attributes.flatMap((attribute) => {
+    let edit = changed(attribute.name);
+    return edit ? [{ attribute, ...edit }] : [];
+  });
+  async function act() {
+    return await check((key) => `the setting "${attributes.find((each) => each.name === key)?.label}"`), await save(Object.fromEntries(changes.map(({ key, to }) => [key, to.trim()]))), discard(), `Saved the settings of ${name}.`;
+  }
   function review(event) {
     event.preventDefault(), setReviewing(changes.length > 0);
   }
-  let settingsOf = (group) => rows.filter((row) => row.attribute.group === group).map(({ attribute, to }) => a(
+  let settingsOf = (group) => attributes.filter((attribute) => attribute.group === group).map((attribute) => a(
     Setting,
     {
       queue: name,
       attribute,
       disabled,
-      value: to,
-      onChange: (value) => setTyped({ ...typed, [attribute.name]: value })
+      ...field(attribute.name)
     },
     attribute.name
   ));
@@ -319,7 +350,7 @@ function SettingsForm({ name, attributes, stored, disabled, encrypted, save }) {
       [...new Set(attributes.map((each) => each.group))].map((group) => a(Card, { title: group, flush: !0, children: group === "Encryption" ? a(Encryption, { encrypted, children: settingsOf(group) }) : settingsOf(group) }, group)),
       changes.length > 0 && a("div", { class: "card row floating", children: [
         a("span", { class: "label", children: plural(changes.length, "change") }),
-        a(Button, { onClick: () => setTyped({}), children: "Discard" }),
+        a(Button, { onClick: discard, children: "Discard" }),
         a(
           Button,
           {
@@ -331,16 +362,7 @@ function SettingsForm({ name, attributes, stored, disabled, encrypted, save }) {
         )
       ] })
     ] }),
-    reviewing && a(
-      Review,
-      {
-        name,
-        save,
-        changes,
-        onSaved: () => setTyped({}),
-        onClose: () => setReviewing(!1)
-      }
-    )
+    reviewing && a(Review, { name, changes, act, onClose: () => setReviewing(!1) })
   ] });
 }
 function Setting({ queue, attribute, ...field }) {
@@ -356,11 +378,14 @@ function Setting({ queue, attribute, ...field }) {
   ] });
 }
 function targetOf(policy) {
-  let { deadLetterTargetArn = "", maxReceiveCount = 5 } = JSON.parse(policy || "{}");
-  return { target: nameOf(deadLetterTargetArn), receives: String(maxReceiveCount || "") };
+  let { deadLetterTargetArn: arn = "", maxReceiveCount = 5 } = JSON.parse(policy || "{}");
+  return { arn: String(arn), target: nameOf(arn), receives: String(maxReceiveCount || "") };
 }
 function DeadLetterFields({ queue, value, disabled, onChange }) {
-  let { target, receives } = targetOf(value), change = (name, after) => onChange(name && redrivePolicy(queueArn(name), after));
+  let { arn, target, receives: given } = targetOf(value), [kept, keep] = s(given), receives = target ? given : kept;
+  function rename(name) {
+    keep(receives), onChange(name && redrivePolicy(queueArn(name), receives));
+  }
   return a("div", { class: "queue-dead-letters", children: [
     a(
       QueueField,
@@ -370,10 +395,17 @@ function DeadLetterFields({ queue, value, disabled, onChange }) {
         disabled,
         fits: (each) => each !== queue && isFifo(each) === isFifo(queue),
         value: target,
-        onChange: (name) => change(name.trim(), receives)
+        onChange: (name) => rename(name.trim())
       }
     ),
-    a(ReceivesField, { disabled: disabled || !target, value: receives, onChange: (after) => change(target, after) })
+    a(
+      ReceivesField,
+      {
+        disabled: disabled || !target,
+        value: receives,
+        onChange: (after) => onChange(redrivePolicy(arn, after))
+      }
+    )
   ] });
 }
 function inWords({ name, unit, options }, value) {
@@ -387,13 +419,9 @@ function inWords({ name, unit, options }, value) {
 function Review({
   name,
   changes,
-  save,
-  onSaved,
+  act,
   onClose
 }) {
-  async function act() {
-    return await save(Object.fromEntries(changes.map(({ attribute, to }) => [attribute.name, to.trim()]))), onSaved(), `Saved the settings of ${name}.`;
-  }
   let shorter = changes.find(
     ({ attribute, from, to }) => attribute.name === "MessageRetentionPeriod" && Number(to) < Number(from)
   );
@@ -466,22 +494,28 @@ var ATTRIBUTES2 = [
     standard: "false",
     options: SWITCH
   }
-], setAttribute = (name, AttributeName, AttributeValue) => call("SetTopicAttributes", { TopicArn: topicArn(name), AttributeName, AttributeValue });
+], setAttribute = (name, AttributeName, AttributeValue) => call("SetTopicAttributes", { TopicArn: topicArn(name), AttributeName, AttributeValue }), loaderOf = (name) => async (signal) => (await call("GetTopicAttributes", { TopicArn: topicArn(name) }, signal)).Attributes, JUDGED = ["DeliveryPolicy", "MaximumMessageSize"];
 function TopicSettings({ name }) {
-  let may = useMay(topicArn(name), ["sns:SetTopicAttributes"]), poll = usePoll("GetTopicAttributes", { TopicArn: topicArn(name) });
+  let may = useMay(topicArn(name), ["sns:SetTopicAttributes"]);
   async function save(changed) {
-    for (let [attribute, value] of Object.entries(changed)) await setAttribute(name, attribute, value);
+    if ([...changed.DisplayName ?? ""].length > 100) throw new Error("A display name has up to 100 characters.");
+    await inSteps(
+      [...new Set([...JUDGED, ...Object.keys(changed)])].map((key) => {
+        let value = changed[key];
+        return value !== void 0 && [key, () => setAttribute(name, key, value)];
+      })
+    );
   }
-  return a(Loaded, { poll, children: ({ Attributes }) => a(
+  return a(
     SettingsForm,
     {
-      name,
+      arn: topicArn(name),
       attributes: ATTRIBUTES2.filter((each) => each.group !== (isFifo(name) ? "Delivery" : "FIFO")),
-      stored: Attributes,
       disabled: !may("sns:SetTopicAttributes"),
+      load: loaderOf(name),
       save
     }
-  ) });
+  );
 }
 function TopicAccess({ name }) {
   let ResourceArn = topicArn(name), may = useMay(ResourceArn, [
@@ -489,17 +523,14 @@ function TopicAccess({ name }) {
     "sns:ListTagsForResource",
     "sns:TagResource",
     "sns:UntagResource"
-  ]), policy = useLoad(name, async (signal) => {
-    let { Attributes } = await call("GetTopicAttributes", { TopicArn: ResourceArn }, signal);
-    return Attributes.Policy ?? "";
-  }), tags = useLoad(may("sns:ListTagsForResource") ? name : void 0, async (signal) => (await call("ListTagsForResource", { ResourceArn }, signal)).Tags.map(({ Key = "", Value = "" }) => [Key, Value]));
+  ]), tags = useLoad(may("sns:ListTagsForResource") ? name : void 0, async (signal) => (await call("ListTagsForResource", { ResourceArn }, signal)).Tags.map(({ Key = "", Value = "" }) => [Key, Value]));
   return a("div", { class: "columns", children: [
     a(
       Policy,
       {
         required: !0,
         name,
-        poll: policy,
+        load: loaderOf(name),
         save: may("sns:SetTopicAttributes") && ((text) => setAttribute(name, "Policy", text))
       }
     ),

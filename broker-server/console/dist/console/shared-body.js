@@ -1,4 +1,12 @@
 import {
+  fromBase64
+} from "./shared-draft.js";
+import {
+  formatJson,
+  parseJson,
+  tokensOf
+} from "./shared-json.js";
+import {
   $,
   A,
   Button,
@@ -11,11 +19,7 @@ import {
   a,
   bytes,
   count,
-  formatJson,
-  fromBase64,
-  parseJson,
   s,
-  tokensOf,
   visible,
   y
 } from "./console.js";

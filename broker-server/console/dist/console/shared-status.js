@@ -13,7 +13,8 @@ import {
   capitalized,
   count,
   dateTime,
-  href
+  href,
+  usePoll
 } from "./console.js";
 
 var OUTCOMES = { RETRYING: "Retrying", DEAD_LETTERED: "Dead-lettered", DISCARDED: "Discarded" };
@@ -35,13 +36,20 @@ function Counts({ resource: { status, item } }) {
 function outcomeOf({ outcome, resolved }) {
   return resolved ? a("span", { class: "muted", children: outcome === "RETRYING" ? "Resolved" : `${OUTCOMES[outcome]}; cause resolved` }) : a(Status, { severity: "BAD", children: OUTCOMES[outcome] });
 }
+function ScheduleName({ group, name }) {
+  let { data } = usePoll("scheduler.ListOccurrences", { groupName: group, namePrefix: name }, { everyMillis: 0 });
+  return data?.schedules.every((each) => each.name !== name) ? a("span", { class: "muted", children: [
+    name,
+    " (deleted)"
+  ] }) : a("a", { class: "name", href: href(["schedules", group, name]), children: name });
+}
 function Failures({ failures, item, group }) {
   if (!failures?.length) return null;
   let columns = [
     !!group && {
       label: "Schedule",
       kind: "wrap",
-      cell: ({ sender }) => sender && a("a", { class: "name", href: href(["schedules", group, sender]), children: sender })
+      cell: ({ sender }) => sender && a(ScheduleName, { group, name: sender })
     },
     failures.some((each) => each.dueMillis) && {
       label: "Due",

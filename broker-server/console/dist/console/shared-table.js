@@ -3,6 +3,7 @@ import {
   Badge,
   Card,
   Count,
+  Empty,
   Status,
   Table,
   Text,
@@ -13,7 +14,8 @@ import {
   endOf,
   isOwn,
   resourceHref,
-  usePoll
+  usePoll,
+  withOwnTimes
 } from "./console.js";
 
 var age = (millis) => duration(millis / 1e3);
@@ -21,9 +23,16 @@ function named(address) {
   let { name, href } = endOf(address), isForeign = href && !isOwn(address), text = a(Text, { children: isForeign ? address : name });
   return a("p", { children: href && !isForeign ? a("a", { href, children: text }) : text }, address);
 }
+function unlessDenied(types, noun, empty) {
+  return types.some((type) => type.mayList && (noun === "connector" ? type.hasWork : type.noun === noun)) ? empty : a(Empty, { icon: "lock", title: `You do not have permission to list ${noun}s`, children: [
+    "Ask your cluster administrator for it. The ",
+    a("code", { children: "TernReadOnly" }),
+    " policy includes it."
+  ] });
+}
 function ErrorLine({ text, millis }) {
   return a($, { children: [
-    a(Text, { children: text }),
+    a(Text, { children: withOwnTimes(text) }),
     " ",
     millis > 0 && a($, { children: [
       "(",
@@ -104,6 +113,7 @@ function Readers({ source }) {
 export {
   age,
   named,
+  unlessDenied,
   ErrorLine,
   State,
   NAME,

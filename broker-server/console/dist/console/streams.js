@@ -5,6 +5,13 @@ import {
   Readers
 } from "./shared-table.js";
 import {
+  fromBase64
+} from "./shared-draft.js";
+import {
+  useEdits
+} from "./shared-edits.js";
+import "./shared-json.js";
+import {
   $,
   A,
   ActDialog,
@@ -46,9 +53,9 @@ import {
   copy,
   count,
   duration,
-  fromBase64,
   go,
   hrefWith,
+  inSteps,
   moment,
   pageOf,
   pager,
@@ -82,7 +89,7 @@ function stepsTo(target, shards) {
 }
 function parseTime(text, inUtc) {
   let [, day, time, zone] = /^(\d{4}-\d\d-\d\d)[ T](\d\d:[\d:.]+) ?(Z|UTC)?$/.exec(text.trim()) ?? [];
-  return day ? Date.parse(`${day}T${time}${zone || inUtc ? "Z" : ""}`) : Number.NaN;
+  return day && new Date(day).toJSON()?.startsWith(day) ? Date.parse(`${day}T${time}${zone || inUtc ? "Z" : ""}`) : Number.NaN;
 }
 
 var MOST_SHARDS = 1e3, RETENTION_HOURS = { min: 24, max: 8760 }, openDialog = (act) => () => setParams({ act }, "replace"), closeDialog = openDialog("");
@@ -155,12 +162,19 @@ function PutDialog({ stream: { name } }) {
     a(TextField, { label: "Data", hint: "The text is stored as UTF-8.", rows: 8, value: data, onChange: setData })
   ] });
 }
-function ReshardDialog({ stream: { name, openShards } }) {
-  let [typed, setTyped] = s(String(openShards)), target = Number(typed), steps = Number.isInteger(target) && target >= 1 && target <= MOST_SHARDS ? stepsTo(target, openShards) : [];
+function useNumber(stream, key) {
+  let valuesOf = (stats) => ({ number: String(stats?.[key]) }), load = async () => valuesOf((await call("GetStreamStats", { streamName: stream.name })).stream), { field, check } = useEdits(valuesOf(stream), load), { value: typed, onChange: setTyped } = field("number");
+  return { typed, setTyped, check: () => check(() => "the stream") };
+}
+function ReshardDialog({ stream }) {
+  let { name, openShards } = stream, { typed, setTyped, check } = useNumber(stream, "openShards"), target = Number(typed), steps = Number.isInteger(target) && target >= 1 && target <= MOST_SHARDS ? stepsTo(target, openShards) : [];
   async function reshard() {
-    for (let TargetShardCount of steps)
-      await call("kinesis.UpdateShardCount", { StreamName: name, TargetShardCount, ScalingType: "UNIFORM_SCALING" });
-    return `The stream ${name} now has ${plural(target, "shard")}.`;
+    return await check(), await inSteps(
+      steps.map((TargetShardCount) => [
+        `the step to ${TargetShardCount}`,
+        () => call("kinesis.UpdateShardCount", { StreamName: name, TargetShardCount, ScalingType: "UNIFORM_SCALING" })
+      ])
+    ), `The stream ${name} now has ${plural(target, "shard")}.`;
   }
   return a(ActDialog, { title: `Reshard ${name}`, button: "Reshard", disabled: !steps.length, act: reshard, onClose: closeDialog, children: [
     a("p", { children: "Producers and consumers keep running. Replaced shards are closed, and stay readable until their records expire." }),
@@ -175,10 +189,18 @@ function ReshardDialog({ stream: { name, openShards } }) {
     )
   ] });
 }
-function RetentionDialog({ stream: { name, retentionHours } }) {
-  let [typed, setTyped] = s(String(retentionHours)), [confirmed, setConfirmed] = s(""), shorter = typed !== "" && Number(typed) < retentionHours;
+function SplitDialog({ stream: { name }, shard }) {
+  let what = `shard ${shardNumber(shard.id)}`;
+  async function split() {
+    let NewStartingHashKey = String((BigInt(shard.firstHashKey) + BigInt(shard.lastHashKey) + 1n) / 2n);
+    return await call("kinesis.SplitShard", { StreamName: name, ShardToSplit: shard.id, NewStartingHashKey }), `Split ${what} of ${name}.`;
+  }
+  return a(ActDialog, { title: `Split ${what} of ${name}`, button: "Split shard", act: split, onClose: closeDialog, children: a("p", { children: "Two new shards each take half of its hash range. It is closed, and stays readable until its records expire. Records with the same partition key still go to one shard." }) });
+}
+function RetentionDialog({ stream }) {
+  let { name, retentionHours } = stream, { typed, setTyped, check } = useNumber(stream, "retentionHours"), [confirmed, setConfirmed] = s(""), shorter = typed !== "" && Number(typed) < retentionHours;
   async function change() {
-    return await call(shorter ? "kinesis.DecreaseStreamRetentionPeriod" : "kinesis.IncreaseStreamRetentionPeriod", {
+    return await check(), await call(shorter ? "kinesis.DecreaseStreamRetentionPeriod" : "kinesis.IncreaseStreamRetentionPeriod", {
       StreamName: name,
       RetentionPeriodHours: Number(typed)
     }), `Changed the retention of ${name}.`;
@@ -357,7 +379,11 @@ var PREVIEW_CHARACTERS = 200, STARTS = [
   ["time", "At a time", "AT_TIMESTAMP"],
   ["number", "At a sequence number", "AT_SEQUENCE_NUMBER"],
   ["after", "After a sequence number", "AFTER_SEQUENCE_NUMBER"]
-], needsValue = (from) => from !== "oldest" && from !== "latest", isToday = (millis) => moment(millis).slice(0, 10) === moment(Date.now()).slice(0, 10), COLUMNS = [
+], needsValue = (from) => from !== "oldest" && from !== "latest", inShard = (shard, from) => ({
+  shard,
+  record: "",
+  ...needsValue(from) && from !== "time" && { from: "", at: "" }
+}), isToday = (millis) => moment(millis).slice(0, 10) === moment(Date.now()).slice(0, 10), COLUMNS = [
   {
     label: "Arrived",
     cell: ({ sequenceNumber, millis }) => a("a", { href: hrefWith({ record: sequenceNumber }), children: a(Time, { millis, children: isToday(millis) ? clock(millis, "millis") : moment(millis).slice(0, 19) }) })
@@ -383,8 +409,8 @@ function Records({ name, shards }) {
     () => (shards.find((each) => each.records) ?? shards.find((each) => !each.closedMillis))?.id
   ), [shard, at] = [params.shard ?? usual ?? "", params.at ?? ""], [from, , ShardIteratorType] = STARTS.find(([each]) => each === params.from) ?? STARTS[0], value = from === "time" ? { Timestamp: Number(at) / 1e3 } : { StartingSequenceNumber: at }, start = { StreamName: name, ShardId: shard, ShardIteratorType, ...needsValue(from) && value }, ready = !needsValue(from) || at !== "", poll = useRecords(ready ? start : void 0), open = poll.data?.records.find((each) => each.sequenceNumber === params.record);
   return a("div", { class: classes("messages", open && "with-detail"), children: [
-    a(Position, { shards, shard, from, at }, from + at),
-    a("div", { class: "messages-list", children: ready && a(Loaded, { poll, children: ({ records, full, children }) => a(Card, { flush: !0, footer: a(End, { name, records, full, next: children, shard }), children: a(
+    a(Position, { shards, shard, from, at }, [from, at, utc.get()].join()),
+    a("div", { class: "messages-list", children: ready && a(Loaded, { poll, children: ({ records, full, children }) => a(Card, { flush: !0, footer: a(End, { from, records, full, next: children, shard }), children: a(
       Table,
       {
         label: "Records",
@@ -403,22 +429,16 @@ function Position({ shards, shard, from, at }) {
   function show(event) {
     event.preventDefault();
     let value = isTime ? String(parseTime(typed, utc.get())) : typed.trim();
-    /^\d+$/.test(value) ? setParams({ shard, at: value, record: "" }) : setError(isTime ? "Write the time as 2026-03-01 14:00." : "A sequence number has only digits.");
+    /^\d+$/.test(value) ? setParams({ shard, at: value, record: "" }) : setError(
+      isTime ? "There is no such time. Write the time as 2026-03-01 14:00." : "A sequence number has only digits."
+    );
   }
   let options = shards.map(({ id, closedMillis, records }) => {
     let notes = [closedMillis > 0 && "closed", records !== void 0 && plural(records, "record")].filter(Boolean);
     return [id, [`Shard ${shardNumber(id)}`, ...notes].join(", ")];
-  }), keeps = !needsValue(from) || isTime;
+  });
   return a("form", { class: "messages-toolbar stream-position", onSubmit: show, children: [
-    a(
-      SelectField,
-      {
-        label: "Shard",
-        options,
-        value: shard,
-        onChange: (id) => setParams({ shard: id, record: "", ...!keeps && { from: "", at: "" } })
-      }
-    ),
+    a(SelectField, { label: "Shard", options, value: shard, onChange: (id) => setParams(inShard(id, from)) }),
     a(
       SelectField,
       {
@@ -447,7 +467,7 @@ function Position({ shards, shard, from, at }) {
   ] });
 }
 function End({
-  name,
+  from,
   shard,
   records,
   full,
@@ -462,7 +482,7 @@ function End({
     ] }),
     a("div", { class: "row end", children: [
       full && a(Button, { small: !0, href: hrefWith(after), children: "Next records" }),
-      next.map((child) => a(Button, { small: !0, href: streamHref(name, "records", { shard: child }), children: [
+      next.map((child) => a(Button, { small: !0, href: hrefWith(inShard(child, from)), children: [
         "Continue in shard ",
         shardNumber(child)
       ] }, child))
@@ -514,7 +534,12 @@ function HashRange({ shard }) {
   ] });
 }
 var numbers = (ids) => ids.map(shardNumber).join(", ");
-function Shards({ name, shards, reads }) {
+function Shards({
+  name,
+  shards,
+  reads,
+  splits
+}) {
   let { params } = useRoute(), [page, only] = [pageOf(params.page), params.only ? "open" : ""], rows = shards.filter((shard) => !only || !shard.closedMillis), childrenOf = (id) => shards.filter((each) => each.parents.includes(id)).map((each) => each.id), resharded = shards.some((shard) => shard.parents.length), columns = [
     {
       label: "Shard",
@@ -536,7 +561,20 @@ function Shards({ name, shards, reads }) {
       cell: (shard) => shard.lastRecordMillis > 0 && a(Time, { millis: shard.lastRecordMillis })
     },
     { label: "Records", kind: "number", cell: (shard) => a(Count, { value: shard.records }) },
-    { label: "Size", kind: "number", cell: (shard) => a(Count, { value: shard.storedBytes, format: bytes }) }
+    { label: "Size", kind: "number", cell: (shard) => a(Count, { value: shard.storedBytes, format: bytes }) },
+    splits && {
+      label: "Actions",
+      kind: "actions",
+      cell: ({ id, closedMillis }) => !closedMillis && a(
+        Button,
+        {
+          small: !0,
+          label: `Split shard ${shardNumber(id)}`,
+          onClick: () => setParams({ act: "split", shard: id }, "replace"),
+          children: "Split"
+        }
+      )
+    }
   ], filter = a(
     Choice,
     {
@@ -617,14 +655,15 @@ var PARENT = { label: "Streams", href: "#/streams" }, READ = ["kinesis:GetShardI
   ...RETAIN,
   "kinesis:PutRecord",
   "kinesis:UpdateShardCount",
+  "kinesis:SplitShard",
   "kinesis:DeleteStream",
   "kinesis:ListStreamConsumers",
   "kinesis:ListTagsForStream"
 ];
 function Stream({ name, tab }) {
-  let { act } = useRoute().params, poll = usePoll("GetStreamStats", { streamName: name }), may = useMay(streamArn(name), ACTIONS);
+  let { act, shard } = useRoute().params, poll = usePoll("GetStreamStats", { streamName: name }), may = useMay(streamArn(name), ACTIONS);
   if (poll.error?.code === "ResourceNotFoundException") return a(Missing, { name });
-  let stream = poll.data?.stream, [puts, retains, deletes] = [may("kinesis:PutRecord"), may(...RETAIN), may("kinesis:DeleteStream")], reshards = may("kinesis:UpdateShardCount") && !stream?.onDemand, actions = stream && a($, { children: [
+  let stream = poll.data?.stream, [puts, retains, deletes] = [may("kinesis:PutRecord"), may(...RETAIN), may("kinesis:DeleteStream")], reshards = may("kinesis:UpdateShardCount") && !stream?.onDemand, split = may("kinesis:SplitShard") && act === "split" && poll.data?.shards.find(({ id }) => id === shard), actions = stream && a($, { children: [
     puts && a(Button, { kind: "primary", icon: "send", onClick: openDialog("put"), children: "Put record" }),
     reshards && a(Button, { onClick: openDialog("reshard"), children: "Reshard" }),
     a(Menu, { label: "More", children: [
@@ -644,6 +683,7 @@ function Stream({ name, tab }) {
     a(Loaded, { poll, children: (stats) => browsing ? a(Records, { name, shards: stats.shards }) : a(Details, { stats, may }) }),
     stream && act === "put" && puts && a(PutDialog, { stream }),
     stream && act === "reshard" && reshards && a(ReshardDialog, { stream }),
+    stream && split && a(SplitDialog, { stream, shard: split }),
     stream && act === "retention" && retains && a(RetentionDialog, { stream }),
     stream && act === "delete" && deletes && a(DeleteDialog, { stream })
   ] });
@@ -663,7 +703,15 @@ function Details({ stats: { stream, shards }, may }) {
     ] }),
     a(Readers, { source: stream.arn }),
     a(Lag, { stream }),
-    a(Shards, { name: stream.name, shards, reads: may(...READ) }),
+    a(
+      Shards,
+      {
+        name: stream.name,
+        shards,
+        reads: may(...READ),
+        splits: may("kinesis:SplitShard") && !stream.onDemand
+      }
+    ),
     may("kinesis:ListStreamConsumers") && a(Consumers, { arn: stream.arn }),
     a(Settings, { stream, withTags: may("kinesis:ListTagsForStream") })
   ] });

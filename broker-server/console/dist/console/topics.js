@@ -1,9 +1,25 @@
 import {
+  AttributeFields,
+  BodyField,
+  FifoFields
+} from "./shared-message-fields.js";
+import {
+  UNLESS_DUPLICATE,
+  attributeMistake,
+  fieldOf,
+  mayBeDuplicate,
+  messageBytes,
+  newId,
+  toWire
+} from "./shared-draft.js";
+import {
+  useEdits
+} from "./shared-edits.js";
+import "./shared-json.js";
+import {
   $,
   ActDialog,
-  AttributeFields,
   Badge,
-  BodyField,
   Button,
   Card,
   Charts,
@@ -16,7 +32,6 @@ import {
   ErrorNotice,
   Fact,
   Facts,
-  FifoFields,
   Icon,
   Loaded,
   Loading,
@@ -42,21 +57,19 @@ import {
   TextField,
   Time,
   TypeNameDialog,
+  _,
   a,
   ago,
-  attributeMistake,
   call,
   clock,
   copy,
   count,
-  fieldOf,
   go,
   href,
   hrefWith,
+  inSteps,
   isApplication,
   lazy,
-  messageBytes,
-  newId,
   pageOf,
   plural,
   queueArn,
@@ -64,11 +77,11 @@ import {
   s,
   session,
   setParams,
-  toWire,
   topicArn,
   topicHref,
   topologyHref,
   useAct,
+  useLoad,
   useMay,
   usePoll,
   useRoute,
@@ -81,7 +94,7 @@ function ownQueue(endpoint) {
   let [start, , service, , account, name] = endpoint.split(":");
   return start === "arn" && service === "sqs" && account === session.account ? name : void 0;
 }
-var shortName = (endpoint) => ownQueue(endpoint) ?? endpoint;
+var addressOf = (typed = "") => /^[+\d\s()-]+$/.test(typed) ? typed.replace(/[^+\d]/g, "") : typed.trim(), shortName = (endpoint) => ownQueue(endpoint) ?? endpoint;
 function useTrial(request) {
   let key = JSON.stringify(request), [rested, setRested] = s({ key, request });
   y(() => {
@@ -168,18 +181,28 @@ function FilterFields({
 }
 async function save(topicArn2, arn, before, { policy, scope }) {
   let set = (AttributeName, AttributeValue) => call("SetSubscriptionAttributes", { SubscriptionArn: arn, AttributeName, AttributeValue });
-  return policy.trim() ? before.policy && before.scope === scope ? set("FilterPolicy", policy) : (await call("TestPublish", { topicArn: topicArn2, filterPolicy: policy, filterPolicyScope: scope }), scope === "MessageBody" || !before.policy ? (await set("FilterPolicyScope", scope), set("FilterPolicy", policy)) : (await set("FilterPolicy", policy), set("FilterPolicyScope", scope))) : set("FilterPolicy", "");
+  if (!policy.trim()) return set("FilterPolicy", "");
+  if (before.policy && before.scope === scope) return set("FilterPolicy", policy);
+  await call("TestPublish", { topicArn: topicArn2, filterPolicy: policy, filterPolicyScope: scope });
+  let steps = [
+    ["the scope", () => set("FilterPolicyScope", scope)],
+    policy !== before.policy && ["the policy", () => set("FilterPolicy", policy)]
+  ];
+  return inSteps(scope === "MessageBody" || !before.policy ? steps : steps.toReversed());
 }
+var textOf = ({ policy, scope }) => JSON.stringify({ policy, scope });
 function FilterDialog({ arn, to, onClose }) {
-  let topicArn2 = arn.slice(0, arn.lastIndexOf(":")), may = useMay(topicArn2, ["sns:SetSubscriptionAttributes"]), { data, error } = usePoll("GetSubscriptionAttributes", { SubscriptionArn: arn }, { everyMillis: 0 }), stored = {
-    policy: data?.Attributes.FilterPolicy ?? "",
-    scope: data?.Attributes.FilterPolicyScope ?? NO_FILTER.scope
-  }, [typed, setTyped] = s(), filter = typed ?? stored, frame = { title: `Filter policy for ${to}`, wide: !0, onClose }, fields = data ? a(FilterFields, { topicArn: topicArn2, filter, tries: !0, onChange: setTyped }) : error ? a(ErrorNotice, { error }) : a(Loading, {});
+  let topicArn2 = arn.slice(0, arn.lastIndexOf(":")), may = useMay(topicArn2, ["sns:SetSubscriptionAttributes"]);
+  async function load(signal) {
+    let { Attributes } = await call("GetSubscriptionAttributes", { SubscriptionArn: arn }, signal), { FilterPolicy: policy = "", FilterPolicyScope: scope = NO_FILTER.scope } = Attributes;
+    return { filter: textOf({ policy, scope }) };
+  }
+  let { data, error } = useLoad(arn, load, { everyMillis: 0 }), shown = data ?? { filter: textOf(NO_FILTER) }, { field, changes, check } = useEdits(shown, load), { value, onChange } = field("filter"), [stored, filter] = [JSON.parse(shown.filter), JSON.parse(value)], frame = { title: `Filter policy for ${to}`, wide: !0, onClose }, fields = data ? a(FilterFields, { topicArn: topicArn2, filter, tries: !0, onChange: (next) => onChange(textOf(next)) }) : error ? a(ErrorNotice, { error }) : a(Loading, {});
   if (!may("sns:SetSubscriptionAttributes")) return a(Dialog, { ...frame, children: fields });
   async function act() {
-    return await save(topicArn2, arn, stored, filter), "Saved the filter.";
+    return await check(() => "the filter"), await save(topicArn2, arn, stored, filter), "Saved the filter.";
   }
-  return a(ActDialog, { ...frame, button: "Save filter", disabled: !typed, act, children: [
+  return a(ActDialog, { ...frame, button: "Save filter", disabled: changes.length === 0, act, children: [
     fields,
     stored.policy && filter.scope !== stored.scope && a("p", { class: "hint", children: "The policy and its scope are saved in two steps. A message published in between may be filtered out." })
   ] });
@@ -400,12 +423,12 @@ function Failures({ failures }) {
 
 var USUAL_LIMIT_BYTES = 262144, EMPTY = { body: "", subject: "", attributes: [], group: "", id: void 0 };
 function usePublishing(name, byContent) {
-  let [typed, setTyped] = s(EMPTY), [freshId, setFreshId] = s(newId), [receipt, setReceipt] = s(), draft = { ...typed, id: typed.id ?? (byContent ? "" : freshId) }, act = useAct();
+  let [typed, setTyped] = s(EMPTY), [freshId, setFreshId] = s(newId), [receipt, setReceipt] = s(), answeredIds = _(new Set()).current, draft = { ...typed, id: typed.id ?? (byContent ? "" : freshId) }, act = useAct();
   return { ...act, draft, set: (key) => (value) => setTyped((old) => ({ ...old, [key]: value })), publish: () => act.run(async () => {
     setReceipt(void 0);
     let mistake = attributeMistake(draft.attributes);
     if (mistake) throw new Error(mistake);
-    let result = await call("Publish", {
+    let unsure = mayBeDuplicate(name, draft.id), result = await call("Publish", {
       TopicArn: topicArn(name),
       Message: draft.body,
       Subject: draft.subject || void 0,
@@ -414,8 +437,8 @@ function usePublishing(name, byContent) {
         MessageGroupId: draft.group || void 0,
         MessageDeduplicationId: draft.id || void 0
       }
-    });
-    return setReceipt({ ...result, millis: Date.now() }), setFreshId(newId()), setTyped((old) => ({ ...old, id: old.id && void 0 })), `Published to ${name}.`;
+    }), isDuplicate = answeredIds.has(result.MessageId);
+    return answeredIds.add(result.MessageId), setReceipt({ ...result, millis: Date.now(), isDuplicate, unsure }), setFreshId(newId()), setTyped((old) => ({ ...old, id: old.id && void 0 })), isDuplicate ? "The topic dropped a duplicate." : `Published to ${name}.`;
   }), receipt };
 }
 var fieldOfPublish = (message) => message.endsWith(": Subject") ? "subject" : fieldOf(message);
@@ -427,16 +450,24 @@ function PublishDialog({ name, settings, publishes, tries, onClose }) {
     tries && !mistake ? { topicArn: topicArn(name), message: body, messageAttributes: toWire(attributes) } : void 0
   ), field = error?.status === 400 ? fieldOfPublish(error.message) : void 0, at = (which) => field === which ? error?.message : void 0, footer = publishes && a($, { children: [
     (!field || field === "delay") && a(ErrorNotice, { error }),
-    receipt && a(Notice, { tone: "ok", children: [
-      "Published at ",
-      clock(receipt.millis),
-      " with message ID ",
-      a("code", { children: receipt.MessageId }),
-      receipt.SequenceNumber && a($, { children: [
-        ", sequence number ",
-        a("code", { children: receipt.SequenceNumber })
-      ] })
-    ] }),
+    receipt && a(
+      Notice,
+      {
+        tone: receipt.isDuplicate ? "warn" : "ok",
+        actions: a(Button, { small: !0, href: href(["trace", receipt.MessageId ?? ""]), children: "Trace message" }),
+        children: [
+          receipt.isDuplicate ? "Dropped as a duplicate of" : `Published at ${clock(receipt.millis)} with`,
+          " message ID",
+          " ",
+          a("code", { children: receipt.MessageId }),
+          receipt.SequenceNumber && a($, { children: [
+            ", sequence number ",
+            a("code", { children: receipt.SequenceNumber })
+          ] }),
+          receipt.unsure && !receipt.isDuplicate && a("p", { class: "hint", children: UNLESS_DUPLICATE })
+        ]
+      }
+    ),
     a(Button, { onClick: onClose, children: receipt ? "Done" : "Cancel" }),
     a(Button, { kind: "primary", submit: !0, busy, children: "Publish" })
   ] });
@@ -518,10 +549,18 @@ var redrivePolicy = async (queue) => queue && JSON.stringify({ deadLetterTargetA
   hint: "Stores messages that cannot be delivered. Without one, they are lost."
 };
 async function subscribe(name, { kind, raw, filter, ...form }) {
-  let [to, dead] = [form.to.trim(), form.dead.trim()], { SubscriptionArn } = await call("Subscribe", {
-    TopicArn: topicArn(name),
-    Protocol: kind === "web" ? to.startsWith("http:") ? "http" : "https" : kind,
-    Endpoint: kind === "sqs" ? await existing(to) : to,
+  let [to, dead] = [form.to.trim(), form.dead.trim()], TopicArn = topicArn(name), Protocol = kind === "web" ? to.startsWith("http:") ? "http" : "https" : kind, Endpoint = kind === "sqs" ? await existing(to) : to, found = await call("ListSubscriptionFigures", { topicArn: TopicArn, endpoint: addressOf(Endpoint) }).catch(
+    () => {
+    }
+  ), old = found?.endpoint && found.subscriptions.find(({ protocol }) => protocol === Protocol);
+  if (old)
+    throw new Error(
+      `${to} is already subscribed${old.filter && `, with the filter ${old.filter}`}. Use the menu of that subscription to change it.`
+    );
+  let { SubscriptionArn } = await call("Subscribe", {
+    TopicArn,
+    Protocol,
+    Endpoint,
     Attributes: {
       ...raw && mayBeRaw(kind) && { RawMessageDelivery: "true" },
       ...filter.policy.trim() && { FilterPolicy: filter.policy, FilterPolicyScope: filter.scope },
@@ -559,22 +598,33 @@ function SubscribeDialog({ name, tries, onClose }) {
   );
 }
 function EditDialog({ row, to, onClose }) {
-  let [raw, setRaw] = s(row.raw), [dead, setDead] = s(row.deadLetterQueue), changesQueue = dead.trim() !== row.deadLetterQueue, set = (AttributeName, AttributeValue) => call("SetSubscriptionAttributes", { SubscriptionArn: row.arn, AttributeName, AttributeValue });
+  let SubscriptionArn = row.arn;
+  async function load(signal) {
+    let { Attributes } = await call("GetSubscriptionAttributes", { SubscriptionArn }, signal), { deadLetterTargetArn = "" } = JSON.parse(Attributes.RedrivePolicy || "{}");
+    return { raw: String(Attributes.RawMessageDelivery === "true"), dead: shortName(deadLetterTargetArn) };
+  }
+  let poll = useLoad(SubscriptionArn, load, { everyMillis: 0 }), { field, changed, changes, check } = useEdits(poll.data ?? { raw: "", dead: "" }, load), [raw, dead] = [field("raw"), field("dead")], set = (AttributeName, AttributeValue) => call("SetSubscriptionAttributes", { SubscriptionArn, AttributeName, AttributeValue });
   async function save2() {
-    return changesQueue && await set("RedrivePolicy", await redrivePolicy(dead.trim())), raw !== row.raw && await set("RawMessageDelivery", String(raw)), "Saved the subscription.";
+    return await check(() => "the subscription"), await inSteps([
+      changed("dead") && [
+        "the dead-letter queue",
+        async () => set("RedrivePolicy", await redrivePolicy(dead.value.trim()))
+      ],
+      changed("raw") && ["raw delivery", () => set("RawMessageDelivery", raw.value)]
+    ]), "Saved the subscription.";
   }
   return a(
     ActDialog,
     {
       title: `Edit subscription of ${to}`,
       button: "Save",
-      disabled: raw === row.raw && !changesQueue,
+      disabled: changes.length === 0,
       act: save2,
       onClose,
-      children: [
-        mayBeRaw(row.protocol.startsWith("http") ? "web" : row.protocol) && a(Checkbox, { ...RAW, value: raw, onChange: setRaw }),
-        a(QueueField, { ...DEAD_LETTER_QUEUE, placeholder: "None", value: dead, onChange: setDead })
-      ]
+      children: a(Loaded, { poll, children: () => a($, { children: [
+        mayBeRaw(row.protocol.startsWith("http") ? "web" : row.protocol) && a(Checkbox, { ...RAW, value: raw.value === "true", onChange: (on) => raw.onChange(String(on)) }),
+        a(QueueField, { ...DEAD_LETTER_QUEUE, placeholder: "None", ...dead })
+      ] }) })
     }
   );
 }
@@ -868,6 +918,9 @@ function Topics() {
 function NewTopic({ onClose }) {
   let [typed, setTyped] = s(""), [ordered, setOrdered] = s(!1), [byContent, setByContent] = s(!1), [days, setDays] = s(""), suffixed = typed.trim().endsWith(".fifo"), fifo = ordered || suffixed, name = typed.trim() + (fifo && !suffixed ? ".fifo" : "");
   async function create() {
+    if (await call("GetTopicAttributes", { TopicArn: topicArn(name) }).catch(() => {
+    }))
+      throw new Error(`A topic named ${name} already exists.`);
     let ArchivePolicy = days ? JSON.stringify({ MessageRetentionPeriod: days }) : void 0;
     return await call("CreateTopic", {
       Name: name,
@@ -933,9 +986,13 @@ var Settings = lazy(async () => (await import("./setup.js")).TopicSettings), Acc
     ["filteredOut", "Copies filtered out"],
     ["failed", "Failed attempts"]
   ]
-}, SEARCHED_FROM = 10, PARENT = { label: "Topics", href: "#/topics" }, open = (act) => () => setParams({ act }, "replace"), close = open(""), addressOf = (typed = "") => /^[+\d\s()-]+$/.test(typed) ? typed.replace(/[^+\d]/g, "") : typed.trim();
+}, SEARCHED_FROM = 10, PARENT = { label: "Topics", href: "#/topics" }, open = (act) => () => setParams({ act }, "replace"), close = open("");
 function Topic({ name, tab }) {
-  let arn = topicArn(name), { params } = useRoute(), page = pageOf(params.page), poll = usePoll("ListSubscriptionFigures", { topicArn: arn, page, endpoint: addressOf(params.endpoint) }), may = useMay(arn, ACTIONS), topic = poll.data?.topic, attributes = usePoll("GetTopicAttributes", topic && may("sns:GetTopicAttributes") ? { TopicArn: arn } : void 0, {
+  let arn = topicArn(name), { params } = useRoute(), page = pageOf(params.page), poll = usePoll(
+    "ListSubscriptionFigures",
+    { topicArn: arn, page, endpoint: addressOf(params.endpoint) },
+    { keep: !0 }
+  ), may = useMay(arn, ACTIONS), topic = poll.data?.topic, attributes = usePoll("GetTopicAttributes", topic && may("sns:GetTopicAttributes") ? { TopicArn: arn } : void 0, {
     everyMillis: 0
   }).data?.Attributes ?? {};
   if (poll.error?.status === 404) return a(Gone, { name });

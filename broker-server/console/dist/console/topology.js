@@ -41,14 +41,15 @@ var names = new Intl.Collator("en", { numeric: !0 }), byName = (a2, b) => +!a2 -
 ), isSource = ({ noun }) => ["schedule group", "rule", "alarm"].includes(noun);
 function waysOf({ places, links }) {
   let placeAt = (at) => places[at], leaving = (at) => links.filter((link) => link.kind === "CONNECTOR" && link.from === at), fed = new Set(links.map((link) => link.to)), beginsRow = ({ kind, from, to }) => kind === "SUBSCRIPTION" || kind === "CONNECTOR" && (placeAt(from).kind === "CONNECTOR" ? !fed.has(from) && (isSource(placeAt(from)) || placeAt(to).kind !== "EXTERNAL") : !["QUEUE", "ENDPOINT"].includes(placeAt(from).kind)), exits = new Map();
-  for (let { subscriptionArn, from, to, label } of links.filter((link) => !beginsRow(link))) {
+  for (let { subscriptionArn, from, to, label, paused } of links.filter((link) => !beginsRow(link))) {
     let [key, place] = [subscriptionArn || from, placeAt(to)], through = (place.kind === "CONNECTOR" ? leaving(to) : []).map((next) => ({
       label: next.label,
+      paused: next.paused,
       via: place,
       condition: label,
       place: placeAt(next.to)
     }));
-    exits.set(key, [...exits.get(key) ?? [], ...through.length ? through : [{ label, place }]]);
+    exits.set(key, [...exits.get(key) ?? [], ...through.length ? through : [{ label, paused, place }]]);
   }
   let exitsOf = (...keys) => keys.flatMap((key) => exits.get(key) ?? []), ways = links.filter(beginsRow).map((link) => ({
     topic: places[link.from],
@@ -108,7 +109,10 @@ function hrefOf({ kind, arn }, topic) {
   return kind === "ENDPOINT" ? topicHref(topic?.name ?? "") : kind === "CONNECTOR" ? resourceHref(arn) : arn ? hrefWith({ around: arn, find: "" }) : void 0;
 }
 function Figure({ place }) {
-  return place.gone ? a($, { children: "missing" }) : place.count === void 0 && (place.noun || place.kind === "EXTERNAL") ? null : place.kind === "TOPIC" ? a(Rate, { perMinute: place.count }) : a(Count, { value: place.count });
+  return place.gone ? a($, { children: "missing" }) : place.kind === "CONNECTOR" ? place.count ? a($, { children: [
+    count(place.count),
+    " waiting"
+  ] }) : null : place.count === void 0 && (place.noun || place.kind === "EXTERNAL") ? null : place.kind === "TOPIC" ? a(Rate, { perMinute: place.count }) : a(Count, { value: place.count });
 }
 function Box({ place, topic, feeders: feeders2 = 0, current, joined }) {
   let well = place.severity === "WELL";
@@ -254,18 +258,18 @@ function Row({ way, up, down, scene }) {
       {
         from: [up.topic, down.topic],
         to: [up.target, down.target],
-        looks: classes(target.gone && "topo-broken", !topic && "topo-direct"),
+        looks: classes(target.gone && "topo-broken", !topic && "topo-direct", way.link?.paused && "topo-paused"),
         children: a(Filter, { way, scene })
       }
     ) : a("span", { class: "topo-note", children: nothingAfter(topic) }),
     a("div", { class: "topo-target", children: target && box(target, up.target) }),
-    a("div", { class: classes("topo-exits", up.target && "topo-passed", down.exit && "topo-through"), children: exits.map(({ label, via, condition, place }, at) => a("div", { class: "topo-exit", children: [
+    a("div", { class: classes("topo-exits", up.target && "topo-passed", down.exit && "topo-through"), children: exits.map(({ label, paused, via, condition, place }, at) => a("div", { class: "topo-exit", children: [
       a(
         Wire,
         {
           from: [at > 0, at < exits.length - 1],
           to: [up.exit, down.exit],
-          looks: (place.gone || via?.severity === "BAD") && "topo-broken",
+          looks: classes((place.gone || via?.severity === "BAD") && "topo-broken", paused && "topo-paused"),
           children: via ? a(
             "a",
             {
@@ -282,8 +286,8 @@ function Row({ way, up, down, scene }) {
             "span",
             {
               class: "topo-label",
-              title: place.kind === "CONNECTOR" ? visible(label) : `Dead letters: ${label}`,
-              children: place.kind === "CONNECTOR" ? place.noun.split(" ").at(-1) : label.replace("after ", "")
+              title: place.kind === "CONNECTOR" || paused ? visible(label) : `Dead letters: ${label}`,
+              children: place.kind === "CONNECTOR" && !paused ? place.noun.split(" ").at(-1) : label.replace("after ", "")
             }
           )
         }

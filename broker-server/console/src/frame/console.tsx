@@ -1,5 +1,5 @@
 // Decides what a visitor meets: a node that waits, the sign-in, or the frame with its screens.
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { ApiError, call, doubts, silentSinceMillis } from "../api";
 import { useCell } from "../cell";
 import { Loading } from "../parts";
@@ -11,6 +11,7 @@ import { SignIn, Waiting } from "./porch";
 export function Console() {
   // Once a node has been ready the screens stay: they tell best what is wrong.
   const [entered, setEntered] = useState(false);
+  const wasSignedIn = useRef(false);
   const occasion = `${useCell(doubts)} ${useCell(silentSinceMillis)}`;
   const poll = useLoad(
     occasion,
@@ -27,6 +28,7 @@ export function Console() {
   if (!poll.data && !poll.error) return <Loading />;
 
   if (!entered) return <Waiting poll={poll} />;
-  if (session.closed && !session.signedIn) return <SignIn />;
+  wasSignedIn.current ||= session.signedIn;
+  if (session.closed && !session.signedIn) return <SignIn ended={wasSignedIn.current} />;
   return <Frame key={`${session.account} ${session.name}`} />;
 }

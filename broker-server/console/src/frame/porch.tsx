@@ -36,7 +36,7 @@ function Porch({ title, hint, children }: { title: string; hint: string; childre
   );
 }
 
-export function SignIn() {
+export function SignIn({ ended }: { ended: boolean }) {
   const [accessKey, setAccessKey] = useState("");
   const [secret, setSecret] = useState("");
   const { run, busy, error } = useAct();
@@ -59,6 +59,11 @@ export function SignIn() {
       hint="Sign in with an access key for this cluster. The console does not store your secret access key."
     >
       <form class="stack" onSubmit={submit}>
+        {ended && (
+          <Notice alert>
+            Your session has ended. That happens after 12 hours, or when its access key is disabled, deleted or changed.
+          </Notice>
+        )}
         <TextField label="Access key ID" required autocomplete="username" value={accessKey} onChange={setAccessKey} />
         <TextField
           label="Secret access key"

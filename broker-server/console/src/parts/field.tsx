@@ -55,7 +55,7 @@ export function Field({
 }
 
 export interface TextFieldProps extends Labelled, Valued<string> {
-  type?: "text" | "number" | "password" | "datetime-local";
+  type?: "text" | "number" | "password" | "email" | "datetime-local";
   /** Makes it an area of so many lines, in the font of code. */
   rows?: number;
   min?: number;

@@ -1,6 +1,7 @@
 // What an operator does to nodes and settings. A refusal is shown in the node's words.
-import { useState } from "preact/hooks";
+import { inSteps } from "../../act";
 import { call } from "../../api";
+import { useEdits } from "../../edits";
 import { plural, visible } from "../../format";
 import { ActDialog, Fact, Facts, Notice, SelectField, TextField, TypeNameDialog } from "../../parts";
 import { type Described, heldBy, type Member, needing, type Partition, tooFewWithout } from "./standing";
@@ -101,33 +102,29 @@ const settingsOf = ({ settings, partitions }: Described) => ({
   zone: settings?.leaderZone ?? "",
   partitions: String(partitions.length - 1),
 });
-type Settings = ReturnType<typeof settingsOf>;
-
-/** Sends only what was changed. What cannot be undone comes last. */
-async function save(old: Settings, next: Settings) {
-  if (next.zone !== old.zone) await call("ChangeSettings", { leaderZone: next.zone });
-  if (next.replicas !== old.replicas) await call("ChangeSettings", { replicas: Number(next.replicas) });
-  if (next.partitions !== old.partitions) await call("AddPartitions", { total: Number(next.partitions) });
-  return "Settings saved. The cluster applies them gradually.";
-}
 
 export function SettingsDialog({ cluster, zones, may, onClose }: SettingsProps) {
-  const [edits, setEdits] = useState<Partial<Settings>>({});
   const old = settingsOf(cluster);
-  const next = { ...old, ...edits };
-  const field = (key: keyof Settings) => ({
-    value: next[key],
-    onChange: (value: string) => setEdits({ ...edits, [key]: value }),
-  });
-  const fewer = Number(next.replicas) < Number(old.replicas);
-  const same = JSON.stringify(old) === JSON.stringify(next);
+  const load = async () => settingsOf((await call("GetClusterMap", {})).cluster ?? cluster);
+  const { field, changed, changes, check } = useEdits(old, load);
+  const [zone, replicas, partitions] = [changed("zone"), changed("replicas"), changed("partitions")];
+  const fewer = !!replicas && Number(replicas.to) < Number(old.replicas);
+  async function save() {
+    await check(() => "the cluster");
+    const settings = { leaderZone: zone?.to, replicas: replicas && Number(replicas.to) };
+    await inSteps([
+      partitions && ["the partitions", () => call("AddPartitions", { total: Number(partitions.to) })],
+      (zone || replicas) && ["the other settings", () => call("ChangeSettings", settings)],
+    ]);
+    return "Settings saved. The cluster applies them gradually.";
+  }
   return (
     <ActDialog
       title="Cluster settings"
       button="Save"
       danger={fewer}
-      disabled={same}
-      act={() => save(old, next)}
+      disabled={changes.length === 0}
+      act={save}
       onClose={onClose}
     >
       {may("tern:ChangeSettings") && (
@@ -149,7 +146,7 @@ export function SettingsDialog({ cluster, zones, may, onClose }: SettingsProps) 
       {fewer && (
         <Notice tone="warn">
           The extra replicas will be deleted.
-          {next.replicas === "1" && " With a single replica, a disk failure loses messages."}
+          {replicas?.to === "1" && " With a single replica, a disk failure loses messages."}
         </Notice>
       )}
       {may("tern:AddPartitions") && (

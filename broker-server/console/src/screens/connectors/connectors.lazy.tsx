@@ -22,7 +22,7 @@ import { go, href, pageOf, setParams, topologyHref, useRoute } from "../../route
 import { nameOf } from "../../session";
 import { endOf } from "./model";
 import { Counts, Failures } from "./status";
-import { ConnectorTable, named } from "./table";
+import { ConnectorTable, named, unlessDenied } from "./table";
 
 export { Readers } from "./table";
 
@@ -51,9 +51,13 @@ function All({ name = "" }: { name?: string }) {
             ))}
             {matching === 0 && (
               <Card>
-                <Empty icon="connector" title={find ? "No results" : "No connectors"}>
-                  A connector, such as a delivery stream or a webhook, moves data into or out of the cluster.
-                </Empty>
+                {unlessDenied(
+                  types,
+                  "connector",
+                  <Empty icon="connector" title={find ? "No results" : "No connectors"}>
+                    A connector, such as a delivery stream or a webhook, moves data into or out of the cluster.
+                  </Empty>,
+                )}
               </Card>
             )}
             {(matching > PAGE_ROWS || page > 0) && (

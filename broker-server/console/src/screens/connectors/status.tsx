@@ -2,6 +2,7 @@
 import type { DeliveryFailure, ResourceSummary } from "../../api";
 import { capitalized, count, dateTime } from "../../format";
 import { Card, type Column, Stat, Stats, Status, Table } from "../../parts";
+import { usePoll } from "../../poll";
 import { href } from "../../route";
 import { age, ErrorLine, named } from "./table";
 
@@ -34,6 +35,17 @@ function outcomeOf({ outcome, resolved }: DeliveryFailure) {
   return <span class="muted">{outcome === "RETRYING" ? "Resolved" : `${OUTCOMES[outcome]}; cause resolved`}</span>;
 }
 
+/** A failure outlasts its schedule. */
+function ScheduleName({ group, name }: { group: string; name: string }) {
+  const { data } = usePoll("scheduler.ListOccurrences", { groupName: group, namePrefix: name }, { everyMillis: 0 });
+  if (data?.schedules.every((each) => each.name !== name)) return <span class="muted">{name} (deleted)</span>;
+  return (
+    <a class="name" href={href(["schedules", group, name])}>
+      {name}
+    </a>
+  );
+}
+
 /** With a schedule group, each failure links to its schedule. */
 export function Failures({ failures, item, group }: { failures?: DeliveryFailure[]; item: string; group?: string }) {
   if (!failures?.length) return null;
@@ -41,12 +53,7 @@ export function Failures({ failures, item, group }: { failures?: DeliveryFailure
     !!group && {
       label: "Schedule",
       kind: "wrap",
-      cell: ({ sender }) =>
-        sender && (
-          <a class="name" href={href(["schedules", group, sender])}>
-            {sender}
-          </a>
-        ),
+      cell: ({ sender }) => sender && <ScheduleName group={group} name={sender} />,
     },
     failures.some((each) => each.dueMillis) && {
       label: "Due",

@@ -1,9 +1,9 @@
 // Connectors of any type as a table, and those that read one queue or stream.
 
 import type { ComponentChildren } from "preact";
-import type { ResourceSummary } from "../../api";
-import { count, duration } from "../../format";
-import { Badge, Card, type Column, Count, Status, Table, Text, Time } from "../../parts";
+import type { DeclaredType, ResourceSummary } from "../../api";
+import { count, duration, withOwnTimes } from "../../format";
+import { Badge, Card, type Column, Count, Empty, Status, Table, Text, Time } from "../../parts";
 import { usePoll } from "../../poll";
 import { isOwn } from "../../session";
 import { endOf, resourceHref } from "./model";
@@ -17,10 +17,20 @@ export function named(address: string) {
   return <p key={address}>{href && !isForeign ? <a href={href}>{text}</a> : text}</p>;
 }
 
+/** What stands for an empty list. The node lists nothing for a user who lacks the permission. */
+export function unlessDenied(types: DeclaredType[], noun: string, empty: ComponentChildren) {
+  if (types.some((type) => type.mayList && (noun === "connector" ? type.hasWork : type.noun === noun))) return empty;
+  return (
+    <Empty icon="lock" title={`You do not have permission to list ${noun}s`}>
+      Ask your cluster administrator for it. The <code>TernReadOnly</code> policy includes it.
+    </Empty>
+  );
+}
+
 export function ErrorLine({ text, millis }: { text: string; millis: number }) {
   return (
     <>
-      <Text>{text}</Text>{" "}
+      <Text>{withOwnTimes(text)}</Text>{" "}
       {millis > 0 && (
         <>
           (<Time millis={millis} />)

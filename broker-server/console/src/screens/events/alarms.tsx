@@ -1,14 +1,22 @@
 // All alarms, and one alarm with its chart, its settings and its history.
 import { type CloudwatchAlarmHistoryItem, type CloudwatchMetricDataQuery, call, type ResourceSummary } from "../../api";
-import { count, dateTime } from "../../format";
+import { count, dateTime, withOwnTimes } from "../../format";
 import { Card, type Column, Empty, Fact, Facts, Loaded, Notice, Page, pager, Table, Text, Time } from "../../parts";
 import { usePoll } from "../../poll";
 import { useRoute } from "../../route";
 import { useMay } from "../../session";
 import { Failures } from "../connectors/status";
-import { ALARM_COLUMNS, ConnectorTable, named, State } from "../connectors/table";
+import { ALARM_COLUMNS, ConnectorTable, named, State, unlessDenied } from "../connectors/table";
 import { AlarmChart } from "./alarm-chart";
-import { ACTION_LISTS, AlarmEditor, conditionOf, type Alarm as Described, MISSING_DATA, watchedBy } from "./alarm-form";
+import {
+  ACTION_LISTS,
+  AlarmEditor,
+  conditionOf,
+  type Alarm as Described,
+  loadAlarm,
+  MISSING_DATA,
+  watchedBy,
+} from "./alarm-form";
 import { alarmArn } from "./arns";
 import { PauseDialog } from "./editor";
 import {
@@ -48,14 +56,14 @@ export function Alarms() {
     >
       <Search />
       <Loaded poll={poll}>
-        {({ resources, matching }) => (
+        {({ resources, matching, types }) => (
           <ConnectorTable
             title="Alarms"
             hideTitle
             columns={ALARM_COLUMNS}
             rows={resources}
             footer={pager(search.page, matching)}
-            empty={empty}
+            empty={unlessDenied(types, "alarm", empty)}
           />
         )}
       </Loaded>
@@ -133,7 +141,7 @@ function Details({ alarm, summary }: Shown) {
           {StateValue} {!!sinceSeconds && `since ${dateTime(sinceSeconds * 1000)}`}
         </strong>
         <p>
-          <Text>{problem || StateReason}</Text>
+          <Text>{withOwnTimes(problem || StateReason)}</Text>
         </p>
       </Notice>
       <Failures failures={summary?.status?.failures} item="notification" />
@@ -147,7 +155,11 @@ function Details({ alarm, summary }: Shown) {
 }
 
 function Pause({ name, pauses }: { name: string; pauses: boolean }) {
-  const act = () => call(pauses ? "DisableAlarmActions" : "EnableAlarmActions", { AlarmNames: [name] });
+  async function act() {
+    await call(pauses ? "DisableAlarmActions" : "EnableAlarmActions", { AlarmNames: [name] });
+    // CloudWatch ignores the names that it does not know.
+    if (!(await loadAlarm(name))) throw new Error(`The alarm ${name} does not exist.`);
+  }
   return (
     <PauseDialog name={`the actions of ${name}`} path="Actions" pauses={pauses} act={act}>
       While its actions are paused, the alarm still changes its state, but does not notify its topics and functions.

@@ -19,7 +19,7 @@ import { useLoad, usePoll } from "../../poll";
 import { go, href, useRoute } from "../../route";
 import { useMay } from "../../session";
 import { SendersWarning } from "../connectors/senders";
-import { ConnectorTable, NAME, named, WAITING } from "../connectors/table";
+import { ConnectorTable, NAME, named, unlessDenied, WAITING } from "../connectors/table";
 import { busArn, KINDS, ruleArn } from "./arns";
 import { Editor, openDialog, unlessMissing } from "./editor";
 import { CreateButton, DeleteDialog, EditButton, Missing, MoreMenu, Search, textFacts, useSearch } from "./page";
@@ -50,7 +50,7 @@ async function listRules(bus: string | undefined, search: object, signal: AbortS
   const all = await list();
   if (all.matching > PAGE_ROWS) return { ...(await list(busArn(bus))), lacksScheduled: true };
   const resources = all.resources.filter(({ name }) => !name.includes("/"));
-  return { resources, matching: resources.length, lacksScheduled: false };
+  return { ...all, resources, matching: resources.length, lacksScheduled: false };
 }
 
 function Rules({ bus }: { bus?: string }) {
@@ -65,7 +65,7 @@ function Rules({ bus }: { bus?: string }) {
   );
   return (
     <Loaded poll={poll}>
-      {({ resources, matching, lacksScheduled }) => (
+      {({ resources, matching, types, lacksScheduled }) => (
         <>
           <ConnectorTable
             title="Rules"
@@ -73,7 +73,7 @@ function Rules({ bus }: { bus?: string }) {
             rows={bus ? resources.map((each) => ({ ...each, name: each.name.replace(/.*\//, "") })) : resources}
             total={matching}
             footer={pager(search.page, matching)}
-            empty={empty}
+            empty={unlessDenied(types, "rule", empty)}
           />
           {lacksScheduled && (
             <p class="hint">

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { useAct } from "../../act";
 import { asApiError } from "../../api";
+import { changedMeanwhile } from "../../edits";
 import { plural } from "../../format";
 import { ActDialog, Button, Code, Dialog, ErrorNotice, Fact, Facts, Loaded, Text } from "../../parts";
 import { useLoad } from "../../poll";
@@ -102,8 +103,8 @@ async function store<T>({ noun, name, load, nameOf, save }: EditorProps<T>, { dr
   const checked = name ?? nameOf?.(draft);
   const current = checked ? await load(checked) : undefined;
   if (current && !stored) throw new Error(`The ${noun} ${checked} already exists. Edit it, or choose another name.`);
-  if (changesOf(stored, current).length > 0)
-    throw new Error(`The ${noun} ${checked} was changed or deleted while you edited it. Cancel, and edit it again.`);
+  if (stored && !current) throw new Error(`The ${noun} ${checked} was deleted while you edited it.`);
+  if (changesOf(stored, current).length > 0) throw changedMeanwhile(`the ${noun} ${checked}`);
   await save(requestOf(draft), stored);
   return stored ? `Saved the ${noun} ${name}.` : `Created the ${noun}.`;
 }

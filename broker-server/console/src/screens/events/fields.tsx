@@ -2,8 +2,9 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { capitalized } from "../../format";
-import { Button, SelectField, TextField, type TextFieldProps } from "../../parts";
+import { Button, Notice, SelectField, TextField, type TextFieldProps } from "../../parts";
 import { usePoll } from "../../poll";
+import { nameOf, queueUrl, useMay } from "../../session";
 import { ALL_KINDS, KINDS, type Kind, kindOf, prefixOf } from "./arns";
 import type { Form } from "./editor";
 import { valueAt } from "./settings";
@@ -51,6 +52,21 @@ export function ArnFields({ form, path, kinds = ALL_KINDS, onKind }: At & { kind
   );
 }
 
+/** The APIs accept such a queue, as those of AWS do, although a target has no deduplication ID to give. */
+function FifoWarning({ arn }: { arn: string }) {
+  const may = useMay(arn, ["sqs:GetQueueAttributes"]);
+  const request = { QueueUrl: queueUrl(nameOf(arn)), AttributeNames: ["ContentBasedDeduplication"] };
+  const { data } = usePoll("GetQueueAttributes", may("sqs:GetQueueAttributes") ? request : undefined, {
+    everyMillis: 0,
+  });
+  if (!data || data.Attributes.ContentBasedDeduplication === "true") return null;
+  return (
+    <Notice tone="bad" alert>
+      Every delivery to {nameOf(arn)} will fail until you turn on content-based deduplication in its settings.
+    </Notice>
+  );
+}
+
 /** The target of a schedule or a rule, with the parameters that its type needs. */
 export function TargetFields({ form, path, ofRule }: At & { ofRule?: boolean }) {
   const field = (member: string) => form.field(`${path}.${member}`);
@@ -62,20 +78,23 @@ export function TargetFields({ form, path, ofRule }: At & { ofRule?: boolean }) 
     for (const each of ["Sqs", "Kinesis", "EventBridge"]) form.set(`${path}.${each}Parameters`, undefined);
   }
   return (
-    <div class="fields">
-      <ArnFields form={form} path={`${path}.Arn`} onKind={clearParameters} />
-      <NameField {...field("DeadLetterConfig.Arn")} kind="queue" placeholder="None" />
-      {(isFifo || group.value) && <TextField {...group} required={isFifo} />}
-      {service === "kinesis" && (
-        <TextField {...field(`KinesisParameters.PartitionKey${ofRule ? "Path" : ""}`)} required={!ofRule} />
-      )}
-      {service === "events" && !ofRule && (
-        <>
-          <TextField {...field("EventBridgeParameters.Source")} required />
-          <TextField {...field("EventBridgeParameters.DetailType")} required />
-        </>
-      )}
-    </div>
+    <>
+      <div class="fields">
+        <ArnFields form={form} path={`${path}.Arn`} onKind={clearParameters} />
+        <NameField {...field("DeadLetterConfig.Arn")} kind="queue" placeholder="None" />
+        {(isFifo || group.value) && <TextField {...group} required={isFifo} />}
+        {service === "kinesis" && (
+          <TextField {...field(`KinesisParameters.PartitionKey${ofRule ? "Path" : ""}`)} required={!ofRule} />
+        )}
+        {service === "events" && !ofRule && (
+          <>
+            <TextField {...field("EventBridgeParameters.Source")} required />
+            <TextField {...field("EventBridgeParameters.DetailType")} required />
+          </>
+        )}
+      </div>
+      {isFifo && kindOf(arn) === "queue" && <FifoWarning arn={arn} />}
+    </>
   );
 }
 

@@ -1,7 +1,9 @@
 // Creates or edits an alarm on a queue, with its topic and optionally an email subscription.
 import { useState } from "preact/hooks";
+import { inSteps } from "../../act";
 import { call } from "../../api";
 import { Notice, SelectField, Text, TextField } from "../../parts";
+import { usePoll } from "../../poll";
 import { nameOf, session, topicArn } from "../../session";
 import { type Alarm, conditionOf, loadAlarm, NEW_ALARM } from "./alarm-form";
 import { kindOf } from "./arns";
@@ -26,16 +28,22 @@ function topicPosition(stored?: Alarm): number {
 
 async function save({ Email, ...alarm }: Settings, stored?: Settings) {
   const TopicArn = alarm.AlarmActions[topicPosition(stored)] ?? "";
-  if (kindOf(TopicArn) === "topic" && (Email || !stored?.AlarmActions.includes(TopicArn)))
-    await call("CreateTopic", { Name: nameOf(TopicArn) });
-  if (Email) await call("Subscribe", { TopicArn, Protocol: "email", Endpoint: Email.trim() });
-  if (changesOf(stored, alarm).length > 0) await call("PutMetricAlarm", alarm);
+  const needsTopic = kindOf(TopicArn) === "topic" && (!!Email || !stored?.AlarmActions.includes(TopicArn));
+  await inSteps([
+    needsTopic && ["the topic", () => call("CreateTopic", { Name: nameOf(TopicArn) })],
+    !!Email && ["the email address", () => call("Subscribe", { TopicArn, Protocol: "email", Endpoint: Email })],
+    changesOf(stored, alarm).length > 0 && ["the alarm", () => call("PutMetricAlarm", alarm)],
+  ]);
 }
 
 function Recipients({ form: { field, set, stored } }: { form: Form<Settings> }) {
   const at = topicPosition(stored);
   const topic = field(`AlarmActions.${at}`);
   const okAt = stored?.OKActions.indexOf(stored.AlarmActions[at] ?? "") ?? 0;
+  const request = { contains: nameOf(topic.value).slice(0, 80) };
+  const { data, loading } = usePoll("ListTopicFigures", request, { everyMillis: 0, keep: true });
+  const found = data?.topics.find(({ arn }) => arn === topic.value);
+  const isUnheard = data && !loading && !found?.subscriptions && !found?.denied && !field("Email").value;
   function setTopic(arn: string) {
     topic.onChange(arn);
     if (okAt >= 0) set(`OKActions.${okAt}`, arn);
@@ -48,11 +56,12 @@ function Recipients({ form: { field, set, stored } }: { form: Form<Settings> }) 
           kind="topic"
           label="Topic"
           required
-          hint="Created if it does not exist."
+          hint={<>Created if it does not exist. {isUnheard && <span class="warn">It has no subscribers yet.</span>}</>}
           onChange={setTopic}
         />
         <TextField
           {...field("Email")}
+          type="email"
           hint="Optional. It is added to the topic's subscribers, and must be confirmed."
         />
       </div>
@@ -68,6 +77,13 @@ function Recipients({ form: { field, set, stored } }: { form: Form<Settings> }) 
 
 export function NotifyDialog({ name }: { name: string }) {
   const [metric, setMetric] = useState<keyof typeof METRICS>("backlog");
+  // Each metric has an alarm of its own. If that is new, it begins with what the form held.
+  const [held, setHeld] = useState<Partial<Settings>>();
+  function switchTo(next: typeof metric, { draft, stored }: Form<Settings>) {
+    const topics = draft.AlarmActions.slice(topicPosition(stored)).slice(0, 1);
+    setHeld({ Threshold: draft.Threshold, Email: draft.Email, AlarmActions: topics, OKActions: topics });
+    setMetric(next);
+  }
   const AlarmName = `${name}-${metric}`;
   const defaults = {
     ...NEW_ALARM,
@@ -76,6 +92,7 @@ export function NotifyDialog({ name }: { name: string }) {
     Dimensions: [{ Name: "QueueName", Value: name }],
     AlarmActions: [topicArn("alarms")],
     OKActions: [topicArn("alarms")],
+    ...held,
   };
   return (
     <Editor<Settings> noun="alarm" name={AlarmName} defaults={defaults} load={loadAlarm} save={save}>
@@ -88,7 +105,7 @@ export function NotifyDialog({ name }: { name: string }) {
             </Notice>
           )}
           <div class="fields">
-            <SelectField label="Metric" options={CHOICES} value={metric} onChange={setMetric} />
+            <SelectField label="Metric" options={CHOICES} value={metric} onChange={(next) => switchTo(next, form)} />
             <TextField
               {...form.field("Threshold")}
               required

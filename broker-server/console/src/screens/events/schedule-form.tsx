@@ -1,11 +1,12 @@
 // Creates or edits a schedule.
 import { call, type SchedulerGetScheduleResult } from "../../api";
-import { SelectField, TextField } from "../../parts";
+import { Notice, SelectField, TextField } from "../../parts";
 import { usePoll } from "../../poll";
 import { utc } from "../../preferences";
 import { go, href } from "../../route";
 import { Editor, type Form, unlessMissing } from "./editor";
 import { MoreSettings, RetryFields, TargetFields } from "./fields";
+import { isPast } from "./settings";
 
 type Settings = SchedulerGetScheduleResult;
 
@@ -48,6 +49,11 @@ function Fields({ form }: { form: Form<Settings> }) {
           hint="For cron and at. A rate without a start date first fires at once."
         />
       </div>
+      {isPast(field("ScheduleExpression").value, field("ScheduleExpressionTimezone").value) && (
+        <Notice tone="warn" alert>
+          This time has passed. A schedule that is given such a time fires at once.
+        </Notice>
+      )}
       <TargetFields form={form} path="Target" />
       <TextField {...field("Target.Input")} rows={3} hint="Without an input, the target gets a Scheduled Event." />
       <TextField {...field("Description")} />
@@ -77,6 +83,7 @@ async function save(settings: Settings, stored?: Settings) {
 export function ScheduleEditor({ group: GroupName, name }: { group: string; name?: string }) {
   const defaults = {
     GroupName,
+    ScheduleExpressionTimezone: utc.get() ? "UTC" : Intl.DateTimeFormat().resolvedOptions().timeZone,
     ActionAfterCompletion: "NONE",
     FlexibleTimeWindow: { Mode: "OFF" },
     Target: { RoleArn: NO_ROLE },

@@ -24,7 +24,7 @@ import { usePoll } from "../../poll";
 import { go, href, hrefWith, setParams, useRoute } from "../../route";
 import { useMay } from "../../session";
 import { Counts, Failures } from "../connectors/status";
-import { ConnectorTable, ErrorLine, NAME, named, State } from "../connectors/table";
+import { ConnectorTable, ErrorLine, NAME, named, State, unlessDenied } from "../connectors/table";
 import { groupArn, scheduleArn } from "./arns";
 import { closeDialog } from "./editor";
 import { CreateButton, DeleteDialog, Missing, MoreMenu, Search, useSearch, useSummary } from "./page";
@@ -169,14 +169,14 @@ function Groups() {
   }));
   return (
     <Loaded poll={poll}>
-      {({ resources, matching }) => (
+      {({ resources, matching, types }) => (
         <ConnectorTable
           title="Groups"
           columns={[NAME, ...totals]}
           rows={resources}
           total={matching}
           footer={pager(search.page, matching)}
-          empty={<Empty icon="search" title="No groups found" />}
+          empty={unlessDenied(types, "schedule group", <Empty icon="search" title="No groups found" />)}
         />
       )}
     </Loaded>

@@ -59,6 +59,18 @@ function converted(value: unknown, key: string): unknown {
 /** Converts typed text to numbers and dates, and closes the holes of lists. */
 export const requestOf = <T>(draft: T) => converted(draft, "") as T;
 
+/** Whether it is an at() expression whose time has passed in that zone. */
+export function isPast(expression: string, timeZone: string): boolean {
+  const [, day, time] = /^at\((\d{4}-\d\d-\d\d)T(\d\d:[\d:]+)\)$/.exec(expression) ?? [];
+  try {
+    // Swedish writes times as ISO 8601 does, so they compare as text.
+    return !!day && `${day} ${time}` < new Date().toLocaleString("sv", { timeZone: timeZone || "UTC" });
+  } catch {
+    // The name of the zone is still being typed.
+    return false;
+  }
+}
+
 const LABELS: Record<string, string> = {
   Arn: "Target",
   Id: "ID",

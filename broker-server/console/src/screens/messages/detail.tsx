@@ -80,7 +80,7 @@ export function Detail({
         <TakeOutButtons
           what="this message"
           view={view}
-          rows={[row]}
+          rows={[{ ...row, state: (listed ?? row).state }]}
           forSubscriptions={figures?.forSubscriptions}
           onTaken={taken}
         />

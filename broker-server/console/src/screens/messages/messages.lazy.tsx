@@ -22,6 +22,8 @@ import { List } from "./list";
 import { filledPart, otherParts, type Scan, useScan } from "./scan";
 import { ask, STATES, type View, viewOf } from "./view";
 
+export { SendDialog } from "./send";
+
 export function Messages({ name, figures }: { name: string; figures?: QueueFigures }) {
   const view = viewOf(name, useRoute().params);
   const may = useMay(queueArn(name), ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:SendMessage"]);

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useAct } from "../../act";
 import { call, type Result, type SqsMessage } from "../../api";
-import { type FieldName, fieldOf, messageBytes, newId } from "../../draft";
+import { type FieldName, fieldOf, mayBeDuplicate, messageBytes, newId, UNLESS_DUPLICATE } from "../../draft";
 import { clock, plural } from "../../format";
 import { Button, Checkbox, Choice, Dialog, ErrorNotice, Notice, TextField } from "../../parts";
 import { AttributeFields, BodyField, FifoFields } from "../../parts/message-fields";
@@ -19,6 +19,17 @@ interface Sent {
   of: number;
   millis: number;
   last: Result<"SendMessage">;
+  /** How many are known to have been dropped, whether the last one was, and whether others may have been. */
+  duplicates: number;
+  isDuplicate: boolean;
+  unsure: boolean;
+}
+
+/** The sequence number of a FIFO queue's newest message; 0 if it is not known. */
+async function newestNumber(name: string): Promise<number> {
+  const request = { queueUrl: queueUrl(name), newestFirst: true, maxMessages: 1, previewBytes: 1 };
+  const page = await call("BrowseMessages", request).catch(() => undefined);
+  return (page?.parts === 1 && page.messages[0]?.peeked?.number) || 0;
 }
 
 let unsent: { key: string; draft: Draft } | undefined;
@@ -28,17 +39,25 @@ function useSending(name: string, like: SqsMessage | undefined) {
   const [draft, setDraft] = useState(() => (unsent?.key === key ? unsent.draft : draftOf(like)));
   const [sent, setSent] = useState<Sent>();
   const newest = useRef(draft);
+  const answeredIds = useRef(new Set<string | undefined>()).current;
   function change(part: Partial<Draft>) {
     newest.current = { ...newest.current, ...part };
     unsent = { key, draft: newest.current };
     setDraft(newest.current);
   }
-  async function send(to: string) {
+  async function send(to: string, mayLook: boolean) {
     setSent(undefined);
     const sends = sendsOf(draft, to.endsWith(".fifo"));
+    const unsure = mayBeDuplicate(to, draft.deduplicationId);
+    const before = unsure && mayLook ? await newestNumber(to) : 0;
+    let duplicates = 0;
     for (const [at, each] of sends.entries()) {
       const last = await call("SendMessage", { ...each, QueueUrl: queueUrl(to) });
-      setSent({ to, count: at + 1, of: sends.length, millis: Date.now(), last });
+      // A duplicate is answered with the ID and the number of the earlier message.
+      const isDuplicate = answeredIds.has(last.MessageId) || Number(last.SequenceNumber) <= before;
+      answeredIds.add(last.MessageId);
+      duplicates += Number(isDuplicate);
+      setSent({ to, count: at + 1, of: sends.length, millis: Date.now(), last, duplicates, isDuplicate, unsure });
     }
     const untouched = newest.current === draft;
     change({
@@ -55,6 +74,7 @@ export function SendDialog({ name, like, onClose }: { name: string; like?: SqsMe
   const { draft, change, sent, send } = useSending(name, like);
   const [to, setTo] = useState(nameOf(like?.Attributes.DeadLetterQueueSourceArn ?? name));
   const { run, busy, error } = useAct();
+  const mayLook = useMay(queueArn(to), ["sqs:ReceiveMessage"])("sqs:ReceiveMessage");
   // The field that is wrong may be out of sight.
   useLayoutEffect(() => {
     document.querySelector(":modal [role=alert]")?.scrollIntoView({ block: "center" });
@@ -64,7 +84,7 @@ export function SendDialog({ name, like, onClose }: { name: string; like?: SqsMe
   const footer = (
     <>
       <div class="message-sent" aria-live="polite" aria-busy={busy}>
-        {sent && <SentNotice sent={sent} onLook={onClose} />}
+        {sent && <SentNotice sent={sent} mayLook={mayLook} onLook={onClose} />}
       </div>
       {!field && <ErrorNotice error={error} />}
       <div class="grow">
@@ -76,7 +96,13 @@ export function SendDialog({ name, like, onClose }: { name: string; like?: SqsMe
     </>
   );
   return (
-    <Dialog wide title={`Send to ${to}`} onClose={onClose} onSubmit={() => run(() => send(to))} footer={footer}>
+    <Dialog
+      wide
+      title={`Send to ${to}`}
+      onClose={onClose}
+      onSubmit={() => run(() => send(to, mayLook))}
+      footer={footer}
+    >
       {like && <Copying name={name} like={like} to={to} onChange={setTo} />}
       <Contents to={to} draft={draft} change={change} errors={field ? { [field]: error?.message } : {}} />
     </Dialog>
@@ -199,24 +225,26 @@ function Options({ to, draft, change, errors }: FieldsProps) {
   );
 }
 
-function SentNotice({ sent: { to, count, of, millis, last }, onLook }: { sent: Sent; onLook(): void }) {
-  const may = useMay(queueArn(to), ["sqs:ReceiveMessage"]);
+function SentNotice({ sent, mayLook, onLook }: { sent: Sent; mayLook: boolean; onLook(): void }) {
+  const { to, count, of, millis, last, duplicates, isDuplicate, unsure } = sent;
+  const stored = count - duplicates;
   function look() {
     onLook();
     go(queueHref(to, "messages", { order: "newest", q: last.MessageId, seek: true }));
   }
   return (
     <Notice
-      tone={count === of ? "ok" : "info"}
+      tone={duplicates ? "warn" : count === of ? "ok" : "info"}
       actions={
-        may("sqs:ReceiveMessage") && (
+        mayLook && (
           <Button small onClick={look}>
-            View message
+            {isDuplicate ? "View earlier message" : "View message"}
           </Button>
         )
       }
     >
-      Sent {of > 1 && `${count} of ${of}, the last `}at {clock(millis)}
+      {stored ? `Sent ${of > 1 ? `${stored} of ${of} ` : ""}at ${clock(millis)}.` : "Nothing was stored."}{" "}
+      {duplicates > 0 ? `The queue dropped ${plural(duplicates, "duplicate")}.` : unsure && UNLESS_DUPLICATE}
       <p class="hint">
         Message ID {last.MessageId}
         {last.SequenceNumber && `, sequence number ${last.SequenceNumber}`}

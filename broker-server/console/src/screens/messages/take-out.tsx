@@ -67,7 +67,7 @@ export function TakeOutButtons({ what, ...given }: Selected & { what: "selected"
   );
 }
 
-/** Tells how many went. */
+/** Tells how many went, and of how many if some stayed. */
 async function takeOut({ view, rows, onTaken }: Selected, to: string, inFlight = false): Promise<string> {
   const { taken, skipped } = await call("TakeOut", {
     queueUrl: queueUrl(view.name),
@@ -78,11 +78,28 @@ async function takeOut({ view, rows, onTaken }: Selected, to: string, inFlight =
     messageIds: rows.map((row) => row.message.MessageId),
   });
   onTaken(skipped);
-  return plural(taken.length, "message");
+  return `${skipped.length ? `${taken.length} of ` : ""}${plural(taken.length + skipped.length, "message")}`;
 }
 
-function InFlight(field: { value: boolean; onChange(value: boolean): void }) {
-  return <Checkbox label="Include messages in flight" hint="A consumer may still be processing them." {...field} />;
+/** Whoever picks a single message means it, although a poison message is in flight most of the time. */
+function useInFlight(selected: Selected) {
+  const { rows } = selected;
+  const [inFlight, setInFlight] = useState(rows.length === 1);
+  const going = rows.filter(({ state }) => inFlight || state !== "IN_FLIGHT");
+  const left = rows.length - going.length;
+  const box = (
+    <>
+      <Checkbox
+        label="Include messages in flight"
+        hint="A consumer may still be processing them."
+        value={inFlight}
+        onChange={setInFlight}
+      />
+      {left > 0 && <Notice tone="warn">{plural(left, "message is", "messages are")} in flight, and will stay.</Notice>}
+    </>
+  );
+  const take = (to: string) => takeOut({ ...selected, rows: going }, to, inFlight);
+  return { box, take, none: going.length === 0, many: plural(going.length, "message") };
 }
 
 function RedriveDialog(props: DialogProps) {
@@ -116,17 +133,16 @@ function RedriveDialog(props: DialogProps) {
 
 function MoveDialog(props: DialogProps) {
   const [to, setTo] = useState("");
-  const [inFlight, setInFlight] = useState(false);
+  const { box, take, none, many } = useInFlight(props);
   const { name } = props.view;
-  const many = plural(props.rows.length, "message");
   const fifo = name.endsWith(".fifo");
   return (
     <ActDialog
       title="Move messages"
       button={`Move ${many}${to && ` to ${to}`}`}
-      disabled={!/^[\w.-]+$/.test(to)}
+      disabled={none || !/^[\w.-]+$/.test(to)}
       onClose={props.onClose}
-      act={async () => `Moved ${await takeOut(props, queueUrl(to), inFlight)} to ${to}.`}
+      act={async () => `Moved ${await take(queueUrl(to))} to ${to}.`}
     >
       <QueueField
         label="Destination queue"
@@ -136,7 +152,7 @@ function MoveDialog(props: DialogProps) {
         value={to}
         onChange={(typed) => setTo(typed.trim())}
       />
-      <InFlight value={inFlight} onChange={setInFlight} />
+      {box}
       <p class="muted">{AS_NEW}</p>
       <p>
         This moves {many} from <b>{name}</b> to{" "}
@@ -150,17 +166,17 @@ function MoveDialog(props: DialogProps) {
 }
 
 function DeleteDialog(props: DialogProps) {
-  const [inFlight, setInFlight] = useState(false);
-  const many = plural(props.rows.length, "message");
+  const { box, take, none, many } = useInFlight(props);
   return (
     <ActDialog
       danger
       title="Delete messages"
+      disabled={none}
       button={`Permanently delete ${many}`}
       onClose={props.onClose}
-      act={async () => `Deleted ${await takeOut(props, "nowhere", inFlight)}.`}
+      act={async () => `Deleted ${await take("nowhere")}.`}
     >
-      <InFlight value={inFlight} onChange={setInFlight} />
+      {box}
       <p>
         This deletes {many} from <b>{props.view.name}</b> and cannot be undone.
       </p>

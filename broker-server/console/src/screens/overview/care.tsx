@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { announce } from "../../act";
 import type { GetOverviewResult, Place, QueueFigures } from "../../api";
 import { remembered, useCell } from "../../cell";
-import { bytes, count, plural, sentence } from "../../format";
+import { bytes, count, plural, sentence, withOwnTimes } from "../../format";
 import { Button, Card, type Column, Count, Menu, MenuItem, Sparkline, Status, Table, Text, TONES } from "../../parts";
 import { usePoll } from "../../poll";
 import { queueHref, streamHref, topologyHref } from "../../route";
@@ -121,7 +121,7 @@ export function Why({ problem }: { problem: Place & { queue?: QueueFigures } }) 
         <a class="name" href={problemHref(problem)}>
           <Text>{name}</Text>
         </a>
-        <p class="muted">{sentence(note)}</p>
+        <p class="muted">{sentence(withOwnTimes(note))}</p>
         <Group reason={messageReason(problem.queue?.reasons)} />
       </div>
     </div>

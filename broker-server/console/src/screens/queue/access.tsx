@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { useAct } from "../../act";
 import { call } from "../../api";
+import { useEdits } from "../../edits";
 import { visible } from "../../format";
 import { formatJson } from "../../json";
 import {
@@ -53,10 +54,9 @@ export function Connect({ name }: { name: string }) {
 export function Access({ name }: { name: string }) {
   const QueueUrl = queueUrl(name);
   const may = useMay(queueArn(name), ["sqs:SetQueueAttributes", "sqs:ListQueueTags", "sqs:TagQueue", "sqs:UntagQueue"]);
-  const policy = useLoad(name, async (signal) => {
-    const { Attributes } = await call("GetQueueAttributes", { QueueUrl, AttributeNames: ["Policy"] }, signal);
-    return Attributes.Policy ?? "";
-  });
+  async function load(signal?: AbortSignal) {
+    return (await call("GetQueueAttributes", { QueueUrl, AttributeNames: ["Policy"] }, signal)).Attributes;
+  }
   const tags = useLoad(may("sqs:ListQueueTags") ? name : undefined, async (signal) =>
     Object.entries((await call("ListQueueTags", { QueueUrl }, signal)).Tags),
   );
@@ -66,7 +66,7 @@ export function Access({ name }: { name: string }) {
     <div class="columns">
       <Policy
         name={name}
-        poll={policy}
+        load={load}
         save={
           may("sqs:SetQueueAttributes") &&
           ((text) => call("SetQueueAttributes", { QueueUrl, Attributes: { Policy: text } }))
@@ -86,61 +86,83 @@ export function Access({ name }: { name: string }) {
 
 interface PolicyProps {
   name: string;
-  poll: Poll<string>;
+  /** Reads attributes, the policy among them. */
+  load(signal?: AbortSignal): Promise<Record<string, string>>;
   /** False without the permission. */
   save: false | ((policy: string) => Promise<unknown>);
   /** A topic always has a policy. */
   required?: boolean;
 }
 
-export function Policy({ name, poll, save, required }: PolicyProps) {
-  const stored = poll.data ?? "";
-  const shown = formatJson(stored) ?? stored;
-  const [typed, setTyped] = useState<string>();
-  async function act() {
-    // The indentation would count against the size that a policy may have. No JSON string has a line feed in it.
-    if (save) await save((typed ?? "").replace(/\n\s*/g, "").trim());
-    return `Saved the policy of ${name}.`;
+export function Policy(props: PolicyProps) {
+  const { name, save } = props;
+  async function load(signal?: AbortSignal) {
+    const { Policy: text = "" } = await props.load(signal);
+    return { Policy: formatJson(text) ?? text };
   }
+  const poll = useLoad(name, load);
+  const [editing, setEditing] = useState(false);
   return (
     <Card
       title="Access policy"
       actions={
         save &&
-        poll.data !== undefined && (
-          <Button small onClick={() => setTyped(shown)}>
+        poll.data && (
+          <Button small onClick={() => setEditing(true)}>
             Edit policy
           </Button>
         )
       }
     >
       <Loaded poll={poll}>
-        {() => (stored ? <Code text={shown} /> : <p class="muted">No access policy is set.</p>)}
+        {({ Policy: text }) => (text ? <Code text={text} /> : <p class="muted">No access policy is set.</p>)}
       </Loaded>
       {!session.closed && (
         <p class="hint">This cluster does not require authentication, so policies are not enforced.</p>
       )}
-      {typed !== undefined && (
-        <ActDialog
-          wide
-          title={`Access policy of ${name}`}
-          button={typed.trim() || !stored || required ? "Save policy" : "Remove policy"}
-          disabled={typed === shown || (required && !typed.trim()) || !!flawOfPolicy(typed)}
-          act={act}
-          onClose={() => setTyped(undefined)}
-        >
-          <TextField
-            label="Policy"
-            rows={16}
-            autofocus
-            hint={`A JSON policy in the AWS format.${required ? "" : " Leave it empty to remove the policy."}`}
-            error={flawOfPolicy(typed)}
-            value={typed}
-            onChange={setTyped}
-          />
-        </ActDialog>
+      {editing && poll.data && (
+        <PolicyDialog {...props} stored={poll.data} load={load} onClose={() => setEditing(false)} />
       )}
     </Card>
+  );
+}
+
+type Stored = { Policy: string };
+
+function PolicyDialog({
+  name,
+  stored,
+  load,
+  save,
+  required,
+  onClose,
+}: Omit<PolicyProps, "load"> & { stored: Stored; load(): Promise<Stored>; onClose(): void }) {
+  const { field, changes, check } = useEdits(stored, load);
+  const typed = field("Policy").value;
+  async function act() {
+    await check(() => "the policy");
+    // The indentation would count against the size that a policy may have. No JSON string has a line feed in it.
+    if (save) await save(typed.replace(/\n\s*/g, "").trim());
+    return `${typed.trim() ? "Saved" : "Removed"} the policy of ${name}.`;
+  }
+  return (
+    <ActDialog
+      wide
+      title={`Access policy of ${name}`}
+      button={typed.trim() || !stored.Policy || required ? "Save policy" : "Remove policy"}
+      disabled={changes.length === 0 || (required && !typed.trim()) || !!flawOfPolicy(typed)}
+      act={act}
+      onClose={onClose}
+    >
+      <TextField
+        label="Policy"
+        rows={16}
+        autofocus
+        hint={`A JSON policy in the AWS format.${required ? "" : " Leave it empty to remove the policy."}`}
+        error={flawOfPolicy(typed)}
+        {...field("Policy")}
+      />
+    </ActDialog>
   );
 }
 

@@ -1,10 +1,11 @@
 // What can be done to a queue, from whichever screen: the entries of a menu, and their dialogs.
-import { MenuItem } from "../../parts";
-import { SendDialog } from "../messages/send";
+import { lazy, MenuItem } from "../../parts";
 import { RecordDialog } from "../trace/record";
 import { DeleteDialog, PurgeDialog } from "./dangers";
 import { RedriveDialog } from "./redrive";
 import { useQueueRights } from "./rights";
+
+const SendDialog = lazy(async () => (await import("../messages/messages.lazy")).SendDialog);
 
 const ACTS = {
   send: { label: "Send", icon: "send", danger: false, Dialog: SendDialog },

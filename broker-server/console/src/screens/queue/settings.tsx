@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { call } from "../../api";
+import { useEdits } from "../../edits";
 import { duration, plural } from "../../format";
 import {
   ActDialog,
@@ -16,7 +17,7 @@ import {
   Text,
   TypeNameDialog,
 } from "../../parts";
-import { usePoll } from "../../poll";
+import { useLoad } from "../../poll";
 import { nameOf, queueArn, queueUrl, useMay } from "../../session";
 import { AllowPolicyFields, describeAllowPolicy } from "./allow-policy";
 import { AttributeField, type Bound, ReceivesField } from "./attribute-field";
@@ -27,25 +28,25 @@ type Change = { attribute: Attribute; from: string; to: string };
 
 export function Settings({ name, encrypted }: { name: string; encrypted?: boolean }) {
   const attributes = ATTRIBUTES.filter((each) => isFifo(name) || each.group !== "FIFO");
-  // Not "All": the counts in it need the leader of the queue's partition.
-  const poll = usePoll("GetQueueAttributes", {
-    QueueUrl: queueUrl(name),
-    AttributeNames: attributes.map((each) => each.name),
-  });
+  const QueueUrl = queueUrl(name);
   const may = useMay(queueArn(name), ["sqs:SetQueueAttributes"]);
+  async function load(signal?: AbortSignal) {
+    // Not "All": the counts in it need the leader of the queue's partition.
+    const request = { QueueUrl, AttributeNames: attributes.map((each) => each.name) };
+    const { Attributes } = await call("GetQueueAttributes", request, signal);
+    // Written as its fields write it, so that a value that is put back is no change.
+    const { arn, receives } = targetOf(Attributes.RedrivePolicy);
+    return { ...Attributes, RedrivePolicy: arn && redrivePolicy(arn, receives) };
+  }
   return (
-    <Loaded poll={poll}>
-      {({ Attributes }) => (
-        <SettingsForm
-          name={name}
-          attributes={attributes}
-          stored={Attributes}
-          disabled={!may("sqs:SetQueueAttributes")}
-          encrypted={encrypted}
-          save={(changed) => call("SetQueueAttributes", { QueueUrl: queueUrl(name), Attributes: changed })}
-        />
-      )}
-    </Loaded>
+    <SettingsForm
+      arn={queueArn(name)}
+      attributes={attributes}
+      disabled={!may("sqs:SetQueueAttributes")}
+      encrypted={encrypted}
+      load={load}
+      save={(changed) => call("SetQueueAttributes", { QueueUrl, Attributes: changed })}
+    />
   );
 }
 
@@ -80,39 +81,54 @@ function Encryption({ encrypted, children }: { encrypted?: boolean; children: Co
   );
 }
 
+type Values = Record<string, string>;
+
 interface FormProps {
   /** Of the queue or topic. */
-  name: string;
+  arn: string;
   attributes: Attribute[];
-  stored: Record<string, string>;
   disabled: boolean;
   encrypted?: boolean;
-  save(changed: Record<string, string>): Promise<unknown>;
+  load(signal?: AbortSignal): Promise<Values>;
+  save(changed: Values): Promise<unknown>;
 }
 
-export function SettingsForm({ name, attributes, stored, disabled, encrypted, save }: FormProps) {
-  const [typed, setTyped] = useState<Record<string, string>>({});
+export function SettingsForm(props: FormProps) {
+  async function load(signal?: AbortSignal) {
+    const all = await props.load(signal);
+    return Object.fromEntries(props.attributes.map(({ name, standard }) => [name, all[name] ?? standard]));
+  }
+  return <Loaded poll={useLoad(props.arn, load)}>{(stored) => <Form {...props} load={load} stored={stored} />}</Loaded>;
+}
+
+function Form({ arn, attributes, stored, disabled, encrypted, load, save }: FormProps & { stored: Values }) {
+  const name = nameOf(arn);
+  const { field, changed, discard, check } = useEdits(stored, load, arn);
   const [reviewing, setReviewing] = useState(false);
-  const rows = attributes.map((attribute) => {
-    const from = stored[attribute.name] ?? attribute.standard;
-    return { attribute, from, to: typed[attribute.name] ?? from };
+  const changes = attributes.flatMap((attribute) => {
+    const edit = changed(attribute.name);
+    return edit ? [{ attribute, ...edit }] : [];
   });
-  const changes = rows.filter(({ from, to }) => from !== to);
+  async function act() {
+    await check((key) => `the setting "${attributes.find((each) => each.name === key)?.label}"`);
+    await save(Object.fromEntries(changes.map(({ key, to }) => [key, to.trim()])));
+    discard();
+    return `Saved the settings of ${name}.`;
+  }
   function review(event: Event) {
     event.preventDefault();
     setReviewing(changes.length > 0);
   }
   const settingsOf = (group: string) =>
-    rows
-      .filter((row) => row.attribute.group === group)
-      .map(({ attribute, to }) => (
+    attributes
+      .filter((attribute) => attribute.group === group)
+      .map((attribute) => (
         <Setting
           key={attribute.name}
           queue={name}
           attribute={attribute}
           disabled={disabled}
-          value={to}
-          onChange={(value) => setTyped({ ...typed, [attribute.name]: value })}
+          {...field(attribute.name)}
         />
       ));
   return (
@@ -130,7 +146,7 @@ export function SettingsForm({ name, attributes, stored, disabled, encrypted, sa
         {changes.length > 0 && (
           <div class="card row floating">
             <span class="label">{plural(changes.length, "change")}</span>
-            <Button onClick={() => setTyped({})}>Discard</Button>
+            <Button onClick={discard}>Discard</Button>
             <Button
               kind="primary"
               submit
@@ -141,15 +157,7 @@ export function SettingsForm({ name, attributes, stored, disabled, encrypted, sa
           </div>
         )}
       </form>
-      {reviewing && (
-        <Review
-          name={name}
-          save={save}
-          changes={changes}
-          onSaved={() => setTyped({})}
-          onClose={() => setReviewing(false)}
-        />
-      )}
+      {reviewing && <Review name={name} changes={changes} act={act} onClose={() => setReviewing(false)} />}
     </>
   );
 }
@@ -175,14 +183,20 @@ function Setting({ queue, attribute, ...field }: Bound & { queue: string; attrib
   );
 }
 
-function targetOf(policy: string) {
-  const { deadLetterTargetArn = "", maxReceiveCount = 5 } = JSON.parse(policy || "{}");
-  return { target: nameOf(deadLetterTargetArn), receives: String(maxReceiveCount || "") };
+function targetOf(policy?: string) {
+  const { deadLetterTargetArn: arn = "", maxReceiveCount = 5 } = JSON.parse(policy || "{}");
+  return { arn: String(arn), target: nameOf(arn), receives: String(maxReceiveCount || "") };
 }
 
 function DeadLetterFields({ queue, value, disabled, onChange }: Bound & { queue: string }) {
-  const { target, receives } = targetOf(value);
-  const change = (name: string, after: string) => onChange(name && redrivePolicy(queueArn(name), after));
+  const { arn, target, receives: given } = targetOf(value);
+  // While the name is empty there is no policy that could hold the number.
+  const [kept, keep] = useState(given);
+  const receives = target ? given : kept;
+  function rename(name: string) {
+    keep(receives);
+    onChange(name && redrivePolicy(queueArn(name), receives));
+  }
   return (
     <div class="queue-dead-letters">
       <QueueField
@@ -191,9 +205,13 @@ function DeadLetterFields({ queue, value, disabled, onChange }: Bound & { queue:
         disabled={disabled}
         fits={(each) => each !== queue && isFifo(each) === isFifo(queue)}
         value={target}
-        onChange={(name) => change(name.trim(), receives)}
+        onChange={(name) => rename(name.trim())}
       />
-      <ReceivesField disabled={disabled || !target} value={receives} onChange={(after) => change(target, after)} />
+      <ReceivesField
+        disabled={disabled || !target}
+        value={receives}
+        onChange={(after) => onChange(redrivePolicy(arn, after))}
+      />
     </div>
   );
 }
@@ -210,21 +228,14 @@ function inWords({ name, unit, options }: Attribute, value: string): string {
 function Review({
   name,
   changes,
-  save,
-  onSaved,
+  act,
   onClose,
 }: {
-  save: FormProps["save"];
   name: string;
   changes: Change[];
-  onSaved(): void;
+  act(): Promise<string>;
   onClose(): void;
 }) {
-  async function act() {
-    await save(Object.fromEntries(changes.map(({ attribute, to }) => [attribute.name, to.trim()])));
-    onSaved();
-    return `Saved the settings of ${name}.`;
-  }
   // A shorter retention can do what a purge does, so it has the same guard.
   const shorter = changes.find(
     ({ attribute, from, to }) => attribute.name === "MessageRetentionPeriod" && Number(to) < Number(from),

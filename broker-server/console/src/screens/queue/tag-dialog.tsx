@@ -1,5 +1,6 @@
 // Adds a tag to a topic, or to one or more queues.
 import { useState } from "preact/hooks";
+import { inSteps } from "../../act";
 import { call } from "../../api";
 import { plural } from "../../format";
 import { ActDialog, TextField } from "../../parts";
@@ -21,7 +22,7 @@ export function TagDialog({
   const [value, setValue] = useState("");
   const what = names.length === 1 ? names[0] : plural(names.length, "queue");
   async function act() {
-    for (const name of names) await tag(name, key, value);
+    await inSteps(names.map((name) => [name, () => tag(name, key, value)]));
     return `Tagged ${what}.`;
   }
   return (

@@ -35,8 +35,10 @@ function namesOf(draft: Draft) {
 
 /** Each error is shown at its field, and the form cannot be submitted until it is corrected. */
 function errorsOf(draft: Draft) {
-  const { name, deadName } = namesOf(draft);
-  return { name: flawOf(name), deadName: draft.deadLetters && !flawOf(name) ? flawOf(deadName) : undefined };
+  const { name, deadName, fifo } = namesOf(draft);
+  const mismatch = !fifo && isFifo(draft.deadName.trim());
+  const ofDeadName = mismatch ? "Only a FIFO queue can have a FIFO dead-letter queue." : flawOf(deadName);
+  return { name: flawOf(name), deadName: draft.deadLetters && !flawOf(name) ? ofDeadName : undefined };
 }
 const isInvalid = (draft: Draft) => Object.values(errorsOf(draft)).some(Boolean);
 

@@ -1,7 +1,9 @@
 // The dialogs that create, change and delete a stream, and the one that writes a record.
 
 import { useState } from "preact/hooks";
-import { call, type StreamStats } from "../../api";
+import { inSteps } from "../../act";
+import { call, type ShardStats, type StreamStats } from "../../api";
+import { useEdits } from "../../edits";
 import { bytes, plural } from "../../format";
 import { ActDialog, Checkbox, Notice, TextField, TypeNameDialog } from "../../parts";
 import { go, setParams, streamHref } from "../../route";
@@ -89,13 +91,28 @@ export function PutDialog({ stream: { name } }: Props) {
   );
 }
 
-export function ReshardDialog({ stream: { name, openShards } }: Props) {
-  const [typed, setTyped] = useState(String(openShards));
+/** The edit of one of a stream's numbers. */
+function useNumber(stream: StreamStats, key: "openShards" | "retentionHours") {
+  const valuesOf = (stats?: StreamStats) => ({ number: String(stats?.[key]) });
+  const load = async () => valuesOf((await call("GetStreamStats", { streamName: stream.name })).stream);
+  const { field, check } = useEdits(valuesOf(stream), load);
+  const { value: typed, onChange: setTyped } = field("number");
+  return { typed, setTyped, check: () => check(() => "the stream") };
+}
+
+export function ReshardDialog({ stream }: Props) {
+  const { name, openShards } = stream;
+  const { typed, setTyped, check } = useNumber(stream, "openShards");
   const target = Number(typed);
   const steps = Number.isInteger(target) && target >= 1 && target <= MOST_SHARDS ? stepsTo(target, openShards) : [];
   async function reshard() {
-    for (const TargetShardCount of steps)
-      await call("kinesis.UpdateShardCount", { StreamName: name, TargetShardCount, ScalingType: "UNIFORM_SCALING" });
+    await check();
+    await inSteps(
+      steps.map((TargetShardCount) => [
+        `the step to ${TargetShardCount}`,
+        () => call("kinesis.UpdateShardCount", { StreamName: name, TargetShardCount, ScalingType: "UNIFORM_SCALING" }),
+      ]),
+    );
     return `The stream ${name} now has ${plural(target, "shard")}.`;
   }
   return (
@@ -117,11 +134,30 @@ export function ReshardDialog({ stream: { name, openShards } }: Props) {
   );
 }
 
-export function RetentionDialog({ stream: { name, retentionHours } }: Props) {
-  const [typed, setTyped] = useState(String(retentionHours));
+export function SplitDialog({ stream: { name }, shard }: Props & { shard: ShardStats }) {
+  const what = `shard ${shardNumber(shard.id)}`;
+  async function split() {
+    const NewStartingHashKey = String((BigInt(shard.firstHashKey) + BigInt(shard.lastHashKey) + 1n) / 2n);
+    await call("kinesis.SplitShard", { StreamName: name, ShardToSplit: shard.id, NewStartingHashKey });
+    return `Split ${what} of ${name}.`;
+  }
+  return (
+    <ActDialog title={`Split ${what} of ${name}`} button="Split shard" act={split} onClose={closeDialog}>
+      <p>
+        Two new shards each take half of its hash range. It is closed, and stays readable until its records expire.
+        Records with the same partition key still go to one shard.
+      </p>
+    </ActDialog>
+  );
+}
+
+export function RetentionDialog({ stream }: Props) {
+  const { name, retentionHours } = stream;
+  const { typed, setTyped, check } = useNumber(stream, "retentionHours");
   const [confirmed, setConfirmed] = useState("");
   const shorter = typed !== "" && Number(typed) < retentionHours;
   async function change() {
+    await check();
     await call(shorter ? "kinesis.DecreaseStreamRetentionPeriod" : "kinesis.IncreaseStreamRetentionPeriod", {
       StreamName: name,
       RetentionPeriodHours: Number(typed),

@@ -19,7 +19,7 @@ import {
   Time,
 } from "../../parts";
 import { utc } from "../../preferences";
-import { hrefWith, setParams, streamHref, useRoute } from "../../route";
+import { hrefWith, setParams, useRoute } from "../../route";
 import { Body } from "../messages/body";
 import { type ShardRecord, type Start, useRecords } from "./reading";
 import { parseTime, shardNumber } from "./values";
@@ -35,6 +35,13 @@ const STARTS = [
 type From = (typeof STARTS)[number][0];
 
 const needsValue = (from: From) => from !== "oldest" && from !== "latest";
+
+/** The same start in another shard. A sequence number belongs to one shard. */
+const inShard = (shard: string, from: From) => ({
+  shard,
+  record: "",
+  ...(needsValue(from) && from !== "time" && { from: "", at: "" }),
+});
 
 const isToday = (millis: number) => moment(millis).slice(0, 10) === moment(Date.now()).slice(0, 10);
 
@@ -86,12 +93,12 @@ export function Records({ name, shards }: { name: string; shards: ShardStats[] }
   const open = poll.data?.records.find((each) => each.sequenceNumber === params.record);
   return (
     <div class={classes("messages", open && "with-detail")}>
-      <Position key={from + at} shards={shards} shard={shard} from={from} at={at} />
+      <Position key={[from, at, utc.get()].join()} shards={shards} shard={shard} from={from} at={at} />
       <div class="messages-list">
         {ready && (
           <Loaded poll={poll}>
             {({ records, full, children }) => (
-              <Card flush footer={<End name={name} records={records} full={full} next={children} shard={shard} />}>
+              <Card flush footer={<End from={from} records={records} full={full} next={children} shard={shard} />}>
                 <Table
                   label="Records"
                   columns={COLUMNS}
@@ -118,22 +125,18 @@ function Position({ shards, shard, from, at }: { shards: ShardStats[]; shard: st
     event.preventDefault();
     const value = isTime ? String(parseTime(typed, utc.get())) : typed.trim();
     if (/^\d+$/.test(value)) setParams({ shard, at: value, record: "" });
-    else setError(isTime ? "Write the time as 2026-03-01 14:00." : "A sequence number has only digits.");
+    else
+      setError(
+        isTime ? "There is no such time. Write the time as 2026-03-01 14:00." : "A sequence number has only digits.",
+      );
   }
   const options = shards.map(({ id, closedMillis, records }) => {
     const notes = [closedMillis > 0 && "closed", records !== undefined && plural(records, "record")].filter(Boolean);
     return [id, [`Shard ${shardNumber(id)}`, ...notes].join(", ")] as const;
   });
-  // A sequence number belongs to one shard.
-  const keeps = !needsValue(from) || isTime;
   return (
     <form class="messages-toolbar stream-position" onSubmit={show}>
-      <SelectField
-        label="Shard"
-        options={options}
-        value={shard}
-        onChange={(id) => setParams({ shard: id, record: "", ...(!keeps && { from: "", at: "" }) })}
-      />
+      <SelectField label="Shard" options={options} value={shard} onChange={(id) => setParams(inShard(id, from))} />
       <SelectField
         label="Start"
         options={STARTS.map(([each, label]) => [each, label] as const)}
@@ -161,13 +164,13 @@ function Position({ shards, shard, from, at }: { shards: ShardStats[]; shard: st
 }
 
 function End({
-  name,
+  from,
   shard,
   records,
   full,
   next,
 }: {
-  name: string;
+  from: From;
   shard: string;
   records: ShardRecord[];
   full: boolean;
@@ -187,7 +190,7 @@ function End({
           </Button>
         )}
         {next.map((child) => (
-          <Button key={child} small href={streamHref(name, "records", { shard: child })}>
+          <Button key={child} small href={hrefWith(inShard(child, from))}>
             Continue in shard {shardNumber(child)}
           </Button>
         ))}

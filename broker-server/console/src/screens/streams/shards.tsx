@@ -1,7 +1,7 @@
 // The shards of a stream: which keys each covers, where it comes from, and what it stores.
 import type { ShardStats } from "../../api";
 import { bytes, count } from "../../format";
-import { Badge, Card, Choice, type Column, Count, PAGE_ROWS, pager, Table, Time } from "../../parts";
+import { Badge, Button, Card, Choice, type Column, Count, PAGE_ROWS, pager, Table, Time } from "../../parts";
 import { pageOf, setParams, streamHref, useRoute } from "../../route";
 import { hashPercent, shardNumber } from "./values";
 
@@ -31,7 +31,17 @@ function HashRange({ shard }: { shard: ShardStats }) {
 
 const numbers = (ids: string[]) => ids.map(shardNumber).join(", ");
 
-export function Shards({ name, shards, reads }: { name: string; shards: ShardStats[]; reads: boolean }) {
+export function Shards({
+  name,
+  shards,
+  reads,
+  splits,
+}: {
+  name: string;
+  shards: ShardStats[];
+  reads: boolean;
+  splits: boolean;
+}) {
   const { params } = useRoute();
   const [page, only] = [pageOf(params.page), params.only ? "open" : ""] as const;
   const rows = shards.filter((shard) => !only || !shard.closedMillis);
@@ -64,6 +74,20 @@ export function Shards({ name, shards, reads }: { name: string; shards: ShardSta
     },
     { label: "Records", kind: "number", cell: (shard) => <Count value={shard.records} /> },
     { label: "Size", kind: "number", cell: (shard) => <Count value={shard.storedBytes} format={bytes} /> },
+    splits && {
+      label: "Actions",
+      kind: "actions",
+      cell: ({ id, closedMillis }) =>
+        !closedMillis && (
+          <Button
+            small
+            label={`Split shard ${shardNumber(id)}`}
+            onClick={() => setParams({ act: "split", shard: id }, "replace")}
+          >
+            Split
+          </Button>
+        ),
+    },
   ];
   const filter = (
     <Choice

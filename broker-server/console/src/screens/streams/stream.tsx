@@ -27,7 +27,7 @@ import { usePoll } from "../../poll";
 import { streamHref, useRoute } from "../../route";
 import { type May, streamArn, useMay } from "../../session";
 import { Readers } from "../connectors/table";
-import { DeleteDialog, openDialog, PutDialog, ReshardDialog, RetentionDialog } from "./dialogs";
+import { DeleteDialog, openDialog, PutDialog, ReshardDialog, RetentionDialog, SplitDialog } from "./dialogs";
 import { Lag } from "./lag";
 import { Records } from "./records";
 import { Shards } from "./shards";
@@ -41,6 +41,7 @@ const ACTIONS = [
   ...RETAIN,
   "kinesis:PutRecord",
   "kinesis:UpdateShardCount",
+  "kinesis:SplitShard",
   "kinesis:DeleteStream",
   "kinesis:ListStreamConsumers",
   "kinesis:ListTagsForStream",
@@ -48,13 +49,14 @@ const ACTIONS = [
 type Permissions = May<(typeof ACTIONS)[number]>;
 
 export function Stream({ name, tab }: { name: string; tab?: string }) {
-  const { act } = useRoute().params;
+  const { act, shard } = useRoute().params;
   const poll = usePoll("GetStreamStats", { streamName: name });
   const may = useMay(streamArn(name), ACTIONS);
   if (poll.error?.code === "ResourceNotFoundException") return <Missing name={name} />;
   const stream = poll.data?.stream;
   const [puts, retains, deletes] = [may("kinesis:PutRecord"), may(...RETAIN), may("kinesis:DeleteStream")];
   const reshards = may("kinesis:UpdateShardCount") && !stream?.onDemand;
+  const split = may("kinesis:SplitShard") && act === "split" && poll.data?.shards.find(({ id }) => id === shard);
   const actions = stream && (
     <>
       {puts && (
@@ -99,6 +101,7 @@ export function Stream({ name, tab }: { name: string; tab?: string }) {
       </Loaded>
       {stream && act === "put" && puts && <PutDialog stream={stream} />}
       {stream && act === "reshard" && reshards && <ReshardDialog stream={stream} />}
+      {stream && split && <SplitDialog stream={stream} shard={split} />}
       {stream && act === "retention" && retains && <RetentionDialog stream={stream} />}
       {stream && act === "delete" && deletes && <DeleteDialog stream={stream} />}
     </Page>
@@ -138,7 +141,12 @@ function Details({ stats: { stream, shards }, may }: { stats: GetStreamStatsResu
       </Stats>
       <Readers source={stream.arn} />
       <Lag stream={stream} />
-      <Shards name={stream.name} shards={shards} reads={may(...READ)} />
+      <Shards
+        name={stream.name}
+        shards={shards}
+        reads={may(...READ)}
+        splits={may("kinesis:SplitShard") && !stream.onDemand}
+      />
       {may("kinesis:ListStreamConsumers") && <Consumers arn={stream.arn} />}
       <Settings stream={stream} withTags={may("kinesis:ListTagsForStream")} />
     </>

@@ -39,5 +39,8 @@ export function stepsTo(target: number, shards: number): number[] {
 /** Reads "2026-03-01 14:02", with or without seconds. NaN if it is no such time. */
 export function parseTime(text: string, inUtc: boolean): number {
   const [, day, time, zone] = /^(\d{4}-\d\d-\d\d)[ T](\d\d:[\d:.]+) ?(Z|UTC)?$/.exec(text.trim()) ?? [];
-  return day ? Date.parse(`${day}T${time}${zone || inUtc ? "Z" : ""}`) : Number.NaN;
+  // Date.parse takes 31 February for 3 March.
+  return day && new Date(day).toJSON()?.startsWith(day)
+    ? Date.parse(`${day}T${time}${zone || inUtc ? "Z" : ""}`)
+    : Number.NaN;
 }

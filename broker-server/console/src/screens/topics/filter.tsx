@@ -1,10 +1,12 @@
 // The filter policy of a subscription, with a message to try it on.
 import { useState } from "preact/hooks";
+import { inSteps } from "../../act";
 import { call } from "../../api";
 import { type Attribute, attributeMistake, toWire } from "../../draft";
+import { useEdits } from "../../edits";
 import { ActDialog, Choice, Dialog, ErrorNotice, Loading, Text, TextField } from "../../parts";
 import { AttributeFields } from "../../parts/message-fields";
-import { usePoll } from "../../poll";
+import { useLoad } from "../../poll";
 import { useMay } from "../../session";
 import { ATTRIBUTE_TYPES, useTrial, Verdict } from "./trial";
 
@@ -109,27 +111,32 @@ async function save(topicArn: string, arn: string, before: Filter, { policy, sco
   if (before.policy && before.scope === scope) return set("FilterPolicy", policy);
   // A policy that will be refused must not leave the old one in the new scope.
   await call("TestPublish", { topicArn, filterPolicy: policy, filterPolicyScope: scope });
-  if (scope === "MessageBody" || !before.policy) {
-    await set("FilterPolicyScope", scope);
-    return set("FilterPolicy", policy);
-  }
-  await set("FilterPolicy", policy);
-  return set("FilterPolicyScope", scope);
+  const steps: Parameters<typeof inSteps>[0] = [
+    ["the scope", () => set("FilterPolicyScope", scope)],
+    policy !== before.policy && ["the policy", () => set("FilterPolicy", policy)],
+  ];
+  return inSteps(scope === "MessageBody" || !before.policy ? steps : steps.toReversed());
 }
+
+/** A policy means nothing without its scope, so the two are edited as one value. */
+const textOf = ({ policy, scope }: Filter) => JSON.stringify({ policy, scope });
 
 export function FilterDialog({ arn, to, onClose }: { arn: string; to: string; onClose(): void }) {
   const topicArn = arn.slice(0, arn.lastIndexOf(":"));
   const may = useMay(topicArn, ["sns:SetSubscriptionAttributes"]);
-  const { data, error } = usePoll("GetSubscriptionAttributes", { SubscriptionArn: arn }, { everyMillis: 0 });
-  const stored = {
-    policy: data?.Attributes.FilterPolicy ?? "",
-    scope: data?.Attributes.FilterPolicyScope ?? NO_FILTER.scope,
-  };
-  const [typed, setTyped] = useState<Filter>();
-  const filter = typed ?? stored;
+  async function load(signal?: AbortSignal) {
+    const { Attributes } = await call("GetSubscriptionAttributes", { SubscriptionArn: arn }, signal);
+    const { FilterPolicy: policy = "", FilterPolicyScope: scope = NO_FILTER.scope } = Attributes;
+    return { filter: textOf({ policy, scope }) };
+  }
+  const { data, error } = useLoad(arn, load, { everyMillis: 0 });
+  const shown = data ?? { filter: textOf(NO_FILTER) };
+  const { field, changes, check } = useEdits(shown, load);
+  const { value, onChange } = field("filter");
+  const [stored, filter]: [Filter, Filter] = [JSON.parse(shown.filter), JSON.parse(value)];
   const frame = { title: `Filter policy for ${to}`, wide: true, onClose };
   const fields = data ? (
-    <FilterFields topicArn={topicArn} filter={filter} tries onChange={setTyped} />
+    <FilterFields topicArn={topicArn} filter={filter} tries onChange={(next) => onChange(textOf(next))} />
   ) : error ? (
     <ErrorNotice error={error} />
   ) : (
@@ -137,11 +144,12 @@ export function FilterDialog({ arn, to, onClose }: { arn: string; to: string; on
   );
   if (!may("sns:SetSubscriptionAttributes")) return <Dialog {...frame}>{fields}</Dialog>;
   async function act() {
+    await check(() => "the filter");
     await save(topicArn, arn, stored, filter);
     return "Saved the filter.";
   }
   return (
-    <ActDialog {...frame} button="Save filter" disabled={!typed} act={act}>
+    <ActDialog {...frame} button="Save filter" disabled={changes.length === 0} act={act}>
       {fields}
       {stored.policy && filter.scope !== stored.scope && (
         <p class="hint">

@@ -1,11 +1,21 @@
 // Publishes a message, and tells before who will get it. Who may not publish gets the dry run alone.
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { useAct } from "../../act";
 import { call, type Result } from "../../api";
-import { type Attribute, attributeMistake, fieldOf, messageBytes, newId, toWire } from "../../draft";
+import {
+  type Attribute,
+  attributeMistake,
+  fieldOf,
+  mayBeDuplicate,
+  messageBytes,
+  newId,
+  toWire,
+  UNLESS_DUPLICATE,
+} from "../../draft";
 import { clock } from "../../format";
 import { Button, Dialog, ErrorNotice, Notice, TextField } from "../../parts";
 import { AttributeFields, BodyField, FifoFields } from "../../parts/message-fields";
+import { href } from "../../route";
 import { topicArn } from "../../session";
 import { ATTRIBUTE_TYPES, Preview, useTrial } from "./trial";
 
@@ -23,7 +33,10 @@ interface PublishProps {
 function usePublishing(name: string, byContent: boolean) {
   const [typed, setTyped] = useState(EMPTY);
   const [freshId, setFreshId] = useState(newId);
-  const [receipt, setReceipt] = useState<Result<"Publish"> & { millis: number }>();
+  const [receipt, setReceipt] = useState<
+    Result<"Publish"> & { millis: number; isDuplicate: boolean; unsure: boolean }
+  >();
+  const answeredIds = useRef(new Set<string | undefined>()).current;
   const draft = { ...typed, id: typed.id ?? (byContent ? "" : freshId) };
   const act = useAct();
   const publish = () =>
@@ -31,6 +44,7 @@ function usePublishing(name: string, byContent: boolean) {
       setReceipt(undefined);
       const mistake = attributeMistake(draft.attributes);
       if (mistake) throw new Error(mistake);
+      const unsure = mayBeDuplicate(name, draft.id);
       const result = await call("Publish", {
         TopicArn: topicArn(name),
         Message: draft.body,
@@ -41,11 +55,13 @@ function usePublishing(name: string, byContent: boolean) {
           MessageDeduplicationId: draft.id || undefined,
         }),
       });
-      setReceipt({ ...result, millis: Date.now() });
+      const isDuplicate = answeredIds.has(result.MessageId);
+      answeredIds.add(result.MessageId);
+      setReceipt({ ...result, millis: Date.now(), isDuplicate, unsure });
       // With the same id the next message would be taken for a repeat.
       setFreshId(newId());
       setTyped((old) => ({ ...old, id: old.id && undefined }));
-      return `Published to ${name}.`;
+      return isDuplicate ? "The topic dropped a duplicate." : `Published to ${name}.`;
     });
   const set =
     <K extends keyof typeof EMPTY>(key: K) =>
@@ -72,13 +88,22 @@ export function PublishDialog({ name, settings, publishes, tries, onClose }: Pub
     <>
       {(!field || field === "delay") && <ErrorNotice error={error} />}
       {receipt && (
-        <Notice tone="ok">
-          Published at {clock(receipt.millis)} with message ID <code>{receipt.MessageId}</code>
+        <Notice
+          tone={receipt.isDuplicate ? "warn" : "ok"}
+          actions={
+            <Button small href={href(["trace", receipt.MessageId ?? ""])}>
+              Trace message
+            </Button>
+          }
+        >
+          {receipt.isDuplicate ? "Dropped as a duplicate of" : `Published at ${clock(receipt.millis)} with`} message ID{" "}
+          <code>{receipt.MessageId}</code>
           {receipt.SequenceNumber && (
             <>
               , sequence number <code>{receipt.SequenceNumber}</code>
             </>
           )}
+          {receipt.unsure && !receipt.isDuplicate && <p class="hint">{UNLESS_DUPLICATE}</p>}
         </Notice>
       )}
       <Button onClick={onClose}>{receipt ? "Done" : "Cancel"}</Button>

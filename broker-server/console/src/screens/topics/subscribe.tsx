@@ -1,10 +1,14 @@
 // A new subscription.
 import { useState } from "preact/hooks";
+import { inSteps } from "../../act";
 import { call, type SubscriptionFigures } from "../../api";
+import { useEdits } from "../../edits";
 import { visible } from "../../format";
-import { ActDialog, Checkbox, Notice, QueueField, SelectField, TextField } from "../../parts";
+import { ActDialog, Checkbox, Loaded, Notice, QueueField, SelectField, TextField } from "../../parts";
+import { useLoad } from "../../poll";
 import { queueArn, session, topicArn } from "../../session";
 import { FilterFields, NO_FILTER } from "./filter";
+import { addressOf, shortName } from "./trial";
 
 /** What each kind is called, and what its endpoint is. */
 const KINDS = {
@@ -44,10 +48,22 @@ const DEAD_LETTER_QUEUE = {
 
 async function subscribe(name: string, { kind, raw, filter, ...form }: typeof EMPTY): Promise<string> {
   const [to, dead] = [form.to.trim(), form.dead.trim()];
+  const TopicArn = topicArn(name);
+  const Protocol = kind === "web" ? (to.startsWith("http:") ? "http" : "https") : kind;
+  const Endpoint = kind === "sqs" ? await existing(to) : to;
+  // SNS answers a repeated subscription like a new one, and keeps its settings.
+  const found = await call("ListSubscriptionFigures", { topicArn: TopicArn, endpoint: addressOf(Endpoint) }).catch(
+    () => undefined,
+  );
+  const old = found?.endpoint && found.subscriptions.find(({ protocol }) => protocol === Protocol);
+  if (old)
+    throw new Error(
+      `${to} is already subscribed${old.filter && `, with the filter ${old.filter}`}. Use the menu of that subscription to change it.`,
+    );
   const { SubscriptionArn } = await call("Subscribe", {
-    TopicArn: topicArn(name),
-    Protocol: kind === "web" ? (to.startsWith("http:") ? "http" : "https") : kind,
-    Endpoint: kind === "sqs" ? await existing(to) : to,
+    TopicArn,
+    Protocol,
+    Endpoint,
     Attributes: {
       ...(raw && mayBeRaw(kind) && { RawMessageDelivery: "true" }),
       ...(filter.policy.trim() && { FilterPolicy: filter.policy, FilterPolicyScope: filter.scope }),
@@ -93,28 +109,46 @@ export function SubscribeDialog({ name, tries, onClose }: { name: string; tries:
 }
 
 export function EditDialog({ row, to, onClose }: { row: SubscriptionFigures; to: string; onClose(): void }) {
-  const [raw, setRaw] = useState(row.raw);
-  const [dead, setDead] = useState(row.deadLetterQueue);
-  const changesQueue = dead.trim() !== row.deadLetterQueue;
+  const SubscriptionArn = row.arn;
+  async function load(signal?: AbortSignal) {
+    const { Attributes } = await call("GetSubscriptionAttributes", { SubscriptionArn }, signal);
+    const { deadLetterTargetArn = "" } = JSON.parse(Attributes.RedrivePolicy || "{}");
+    return { raw: String(Attributes.RawMessageDelivery === "true"), dead: shortName(deadLetterTargetArn) };
+  }
+  const poll = useLoad(SubscriptionArn, load, { everyMillis: 0 });
+  const { field, changed, changes, check } = useEdits(poll.data ?? { raw: "", dead: "" }, load);
+  const [raw, dead] = [field("raw"), field("dead")];
   const set = (AttributeName: string, AttributeValue: string) =>
-    call("SetSubscriptionAttributes", { SubscriptionArn: row.arn, AttributeName, AttributeValue });
+    call("SetSubscriptionAttributes", { SubscriptionArn, AttributeName, AttributeValue });
   async function save() {
-    if (changesQueue) await set("RedrivePolicy", await redrivePolicy(dead.trim()));
-    if (raw !== row.raw) await set("RawMessageDelivery", String(raw));
+    await check(() => "the subscription");
+    await inSteps([
+      changed("dead") && [
+        "the dead-letter queue",
+        async () => set("RedrivePolicy", await redrivePolicy(dead.value.trim())),
+      ],
+      changed("raw") && ["raw delivery", () => set("RawMessageDelivery", raw.value)],
+    ]);
     return "Saved the subscription.";
   }
   return (
     <ActDialog
       title={`Edit subscription of ${to}`}
       button="Save"
-      disabled={raw === row.raw && !changesQueue}
+      disabled={changes.length === 0}
       act={save}
       onClose={onClose}
     >
-      {mayBeRaw(row.protocol.startsWith("http") ? "web" : (row.protocol as Kind)) && (
-        <Checkbox {...RAW} value={raw} onChange={setRaw} />
-      )}
-      <QueueField {...DEAD_LETTER_QUEUE} placeholder="None" value={dead} onChange={setDead} />
+      <Loaded poll={poll}>
+        {() => (
+          <>
+            {mayBeRaw(row.protocol.startsWith("http") ? "web" : (row.protocol as Kind)) && (
+              <Checkbox {...RAW} value={raw.value === "true"} onChange={(on) => raw.onChange(String(on))} />
+            )}
+            <QueueField {...DEAD_LETTER_QUEUE} placeholder="None" {...dead} />
+          </>
+        )}
+      </Loaded>
     </ActDialog>
   );
 }

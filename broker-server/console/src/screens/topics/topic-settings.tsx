@@ -1,7 +1,7 @@
 // The settings, the access policy and the tags of a topic.
+import { inSteps } from "../../act";
 import { call } from "../../api";
-import { Loaded } from "../../parts";
-import { useLoad, usePoll } from "../../poll";
+import { useLoad } from "../../poll";
 import { topicArn, useMay } from "../../session";
 import { Policy, Tags } from "../queue/access";
 import { type Attribute, isFifo, SWITCH } from "../queue/attributes";
@@ -57,25 +57,31 @@ const ATTRIBUTES: Attribute[] = [
 const setAttribute = (name: string, AttributeName: string, AttributeValue: string) =>
   call("SetTopicAttributes", { TopicArn: topicArn(name), AttributeName, AttributeValue });
 
+const loaderOf = (name: string) => async (signal?: AbortSignal) =>
+  (await call("GetTopicAttributes", { TopicArn: topicArn(name) }, signal)).Attributes;
+
+/** SNS sets one attribute at a time. Only the node can judge these, so they come first. */
+const JUDGED = ["DeliveryPolicy", "MaximumMessageSize"];
+
 export function TopicSettings({ name }: { name: string }) {
   const may = useMay(topicArn(name), ["sns:SetTopicAttributes"]);
-  const poll = usePoll("GetTopicAttributes", { TopicArn: topicArn(name) });
-  // SNS sets one attribute at a time.
   async function save(changed: Record<string, string>) {
-    for (const [attribute, value] of Object.entries(changed)) await setAttribute(name, attribute, value);
+    if ([...(changed.DisplayName ?? "")].length > 100) throw new Error("A display name has up to 100 characters.");
+    await inSteps(
+      [...new Set([...JUDGED, ...Object.keys(changed)])].map((key) => {
+        const value = changed[key];
+        return value !== undefined && [key, () => setAttribute(name, key, value)];
+      }),
+    );
   }
   return (
-    <Loaded poll={poll}>
-      {({ Attributes }) => (
-        <SettingsForm
-          name={name}
-          attributes={ATTRIBUTES.filter((each) => each.group !== (isFifo(name) ? "Delivery" : "FIFO"))}
-          stored={Attributes}
-          disabled={!may("sns:SetTopicAttributes")}
-          save={save}
-        />
-      )}
-    </Loaded>
+    <SettingsForm
+      arn={topicArn(name)}
+      attributes={ATTRIBUTES.filter((each) => each.group !== (isFifo(name) ? "Delivery" : "FIFO"))}
+      disabled={!may("sns:SetTopicAttributes")}
+      load={loaderOf(name)}
+      save={save}
+    />
   );
 }
 
@@ -87,10 +93,6 @@ export function TopicAccess({ name }: { name: string }) {
     "sns:TagResource",
     "sns:UntagResource",
   ]);
-  const policy = useLoad(name, async (signal) => {
-    const { Attributes } = await call("GetTopicAttributes", { TopicArn: ResourceArn }, signal);
-    return Attributes.Policy ?? "";
-  });
   const tags = useLoad(may("sns:ListTagsForResource") ? name : undefined, async (signal) => {
     const answer = await call("ListTagsForResource", { ResourceArn }, signal);
     return answer.Tags.map(({ Key = "", Value = "" }): [string, string] => [Key, Value]);
@@ -100,7 +102,7 @@ export function TopicAccess({ name }: { name: string }) {
       <Policy
         required
         name={name}
-        poll={policy}
+        load={loaderOf(name)}
         save={may("sns:SetTopicAttributes") && ((text) => setAttribute(name, "Policy", text))}
       />
       {may("sns:ListTagsForResource") && (

@@ -37,6 +37,7 @@ import { PublishDialog } from "./publish";
 import { SubscribeDialog } from "./subscribe";
 import { ACTIONS, Subscriptions } from "./subscriptions";
 import { known } from "./topics";
+import { addressOf } from "./trial";
 
 const Settings = lazy(async () => (await import("../queue/setup.lazy")).TopicSettings);
 const Access = lazy(async () => (await import("../queue/setup.lazy")).TopicAccess);
@@ -59,14 +60,16 @@ const SEARCHED_FROM = 10;
 const PARENT = { label: "Topics", href: "#/topics" };
 const open = (act: string) => () => setParams({ act }, "replace");
 const close = open("");
-/** People write phone numbers with separators. */
-const addressOf = (typed = "") => (/^[+\d\s()-]+$/.test(typed) ? typed.replace(/[^+\d]/g, "") : typed.trim());
 
 export function Topic({ name, tab }: { name: string; tab?: string }) {
   const arn = topicArn(name);
   const { params } = useRoute();
   const page = pageOf(params.page);
-  const poll = usePoll("ListSubscriptionFigures", { topicArn: arn, page, endpoint: addressOf(params.endpoint) });
+  const poll = usePoll(
+    "ListSubscriptionFigures",
+    { topicArn: arn, page, endpoint: addressOf(params.endpoint) },
+    { keep: true },
+  );
   const may = useMay(arn, ACTIONS);
   const topic = poll.data?.topic;
   const attributes =

@@ -129,6 +129,9 @@ function NewTopic({ onClose }: { onClose(): void }) {
   const fifo = ordered || suffixed;
   const name = typed.trim() + (fifo && !suffixed ? ".fifo" : "");
   async function create() {
+    // SNS answers for a topic that exists as for a new one.
+    if (await call("GetTopicAttributes", { TopicArn: topicArn(name) }).catch(() => undefined))
+      throw new Error(`A topic named ${name} already exists.`);
     const ArchivePolicy = days ? JSON.stringify({ MessageRetentionPeriod: days }) : undefined;
     await call("CreateTopic", {
       Name: name,

@@ -15,6 +15,9 @@ export function ownQueue(endpoint: string): string | undefined {
   return start === "arn" && service === "sqs" && account === session.account ? name : undefined;
 }
 
+/** People write phone numbers with separators. */
+export const addressOf = (typed = "") => (/^[+\d\s()-]+$/.test(typed) ? typed.replace(/[^+\d]/g, "") : typed.trim());
+
 export const shortName = (endpoint: string) => ownQueue(endpoint) ?? endpoint;
 
 /** Asks when the typing rests. Until the answer is there, the former one stays and `loading` is set. */

@@ -8,6 +8,7 @@ export interface Exit {
   /** What the connector passes on, or when it acts. */
   condition?: string;
   label: string;
+  paused: boolean;
   place: Place;
 }
 
@@ -57,15 +58,16 @@ export function waysOf({ places, links }: GetTopologyResult): Way[] {
         ? !fed.has(from) && (isSource(placeAt(from)) || placeAt(to).kind !== "EXTERNAL")
         : !["QUEUE", "ENDPOINT"].includes(placeAt(from).kind)));
   const exits = new Map<string | number, Exit[]>();
-  for (const { subscriptionArn, from, to, label } of links.filter((link) => !beginsRow(link))) {
+  for (const { subscriptionArn, from, to, label, paused } of links.filter((link) => !beginsRow(link))) {
     const [key, place] = [subscriptionArn || from, placeAt(to)];
     const through = (place.kind === "CONNECTOR" ? leaving(to) : []).map((next) => ({
       label: next.label,
+      paused: next.paused,
       via: place,
       condition: label,
       place: placeAt(next.to),
     }));
-    exits.set(key, [...(exits.get(key) ?? []), ...(through.length ? through : [{ label, place }])]);
+    exits.set(key, [...(exits.get(key) ?? []), ...(through.length ? through : [{ label, paused, place }])]);
   }
   const exitsOf = (...keys: (string | number)[]) => keys.flatMap((key) => exits.get(key) ?? []);
   const ways: Way[] = links.filter(beginsRow).map((link) => ({

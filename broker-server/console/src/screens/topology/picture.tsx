@@ -91,7 +91,7 @@ function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene
         <Wire
           from={[up.topic, down.topic]}
           to={[up.target, down.target]}
-          looks={classes(target.gone && "topo-broken", !topic && "topo-direct")}
+          looks={classes(target.gone && "topo-broken", !topic && "topo-direct", way.link?.paused && "topo-paused")}
         >
           <Filter way={way} scene={scene} />
         </Wire>
@@ -100,12 +100,12 @@ function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene
       )}
       <div class="topo-target">{target && box(target, up.target)}</div>
       <div class={classes("topo-exits", up.target && "topo-passed", down.exit && "topo-through")}>
-        {exits.map(({ label, via, condition, place }, at) => (
+        {exits.map(({ label, paused, via, condition, place }, at) => (
           <div class="topo-exit" key={at}>
             <Wire
               from={[at > 0, at < exits.length - 1]}
               to={[up.exit, down.exit]}
-              looks={(place.gone || via?.severity === "BAD") && "topo-broken"}
+              looks={classes((place.gone || via?.severity === "BAD") && "topo-broken", paused && "topo-paused")}
             >
               {via ? (
                 <a
@@ -119,9 +119,9 @@ function Row({ way, up, down, scene }: { way: Way; up: Joins; down: Joins; scene
                 label && (
                   <span
                     class="topo-label"
-                    title={place.kind === "CONNECTOR" ? visible(label) : `Dead letters: ${label}`}
+                    title={place.kind === "CONNECTOR" || paused ? visible(label) : `Dead letters: ${label}`}
                   >
-                    {place.kind === "CONNECTOR" ? place.noun.split(" ").at(-1) : label.replace("after ", "")}
+                    {place.kind === "CONNECTOR" && !paused ? place.noun.split(" ").at(-1) : label.replace("after ", "")}
                   </span>
                 )
               )}

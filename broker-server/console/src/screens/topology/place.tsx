@@ -1,7 +1,7 @@
 // One place, and the words of a link.
 
 import type { Link, Place } from "../../api";
-import { visible } from "../../format";
+import { count, visible } from "../../format";
 import { Count, classes, Icon, Rate, Status, TONES } from "../../parts";
 import { hrefWith, topicHref } from "../../route";
 import { endOf, resourceHref } from "../connectors/model";
@@ -24,6 +24,8 @@ export function hrefOf({ kind, arn }: Place, topic?: Place) {
 
 export function Figure({ place }: { place: Place }) {
   if (place.gone) return <>missing</>;
+  // A connector counts its backlog. A bare 0 would read as if it had delivered nothing.
+  if (place.kind === "CONNECTOR") return place.count ? <>{count(place.count)} waiting</> : null;
   if (place.count === undefined && (place.noun || place.kind === "EXTERNAL")) return null;
   return place.kind === "TOPIC" ? <Rate perMinute={place.count} /> : <Count value={place.count} />;
 }
