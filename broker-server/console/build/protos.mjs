@@ -47,13 +47,13 @@ function declaration(type) {
 }
 
 /** See Shape in src/zeros.ts. A member that is not among the words of the sources needs no zero. */
-function shape(type, words) {
+function shape(type, words, name = nameOf(type)) {
   const members = type.fieldsArray.flatMap((field) => {
     const zero = field.map ? {} : field.repeated ? [] : mayLack(field) ? null : zeroOf(field);
     if (isMessage(field.resolvedType)) return [[memberOf(field), [zero, nameOf(field.resolvedType)]]];
     return zero === null || !words.has(memberOf(field)) ? [] : [[memberOf(field), [zero]]];
   });
-  return members.length ? [`  ${nameOf(type)}: ${JSON.stringify(Object.fromEntries(members))},`] : [];
+  return members.length ? [`  ${name}: ${JSON.stringify(Object.fromEntries(members))},`] : [];
 }
 
 function reachedFrom(types) {
@@ -83,18 +83,25 @@ export function writeTypes() {
   const before = ({ name }) => (QUALIFIED.includes(name) ? `${name}\\.` : '[".]');
   const called = methods.filter(({ name, parent }) => new RegExp(`${before(parent.parent)}${name}"`).test(sources));
   const operations = called.map(({ name, parent, resolvedRequestType, resolvedResponseType }) => {
-    if (resolvedResponseType.name !== `${name}Result` && resolvedResponseType.fieldsArray.length)
-      throw new Error(`${name} must answer with ${name}Result, or with nothing`);
     const shared = plain.filter((other) => other.name === name).length > 1;
     const key = shared || QUALIFIED.includes(parent.parent.name) ? `"${parent.parent.name}.${name}"` : name;
     return `  ${key}: [${nameOf(resolvedRequestType)}, ${nameOf(resolvedResponseType)}];`;
   });
   const results = reachedFrom(called.map((method) => method.resolvedResponseType));
   const words = new Set(sources.match(/\w+/g));
+  // The shape of an answer is looked up by its operation, also if several operations share the message.
+  const aliases = called.flatMap(({ name, resolvedResponseType: type }) =>
+    type.name === `${name}Result` ? [] : shape(type, words, nameOf(type).replace(type.name, `${name}Result`)),
+  );
   const lines = [
     ...reachedFrom([...methods.map((method) => method.resolvedRequestType), ...results]).map(declaration),
     ...["export interface ProtoOperations {", ...operations, "}"],
-    ...["export const SHAPES = {", ...results.filter(isMessage).flatMap((type) => shape(type, words)), "} as const;"],
+    ...[
+      "export const SHAPES = {",
+      ...results.filter(isMessage).flatMap((type) => shape(type, words)),
+      ...aliases,
+      "} as const;",
+    ],
   ];
   mkdirSync("target", { recursive: true });
   writeFileSync("target/protos.ts", `${lines.join("\n")}\n`);

@@ -3,6 +3,7 @@ import "./first-screen.mjs";
 import "./incidents.mjs";
 import "./manual.mjs";
 import "./queues.mjs";
+import "./on-call.mjs";
 import "./links.mjs";
 import "./log-archive.mjs";
 import "./streams.mjs";

@@ -130,7 +130,7 @@ test("a redrive of 10 a second is watched and stopped; deleting tells what break
     .getByRole("link", { name })
     .waitFor();
   await page.getByLabel("to confirm").fill(`${name}-dead`);
-  await button(page, /^Permanently/).click();
+  await button(page, /^Delete redriven/).click();
   await title(page, "Queues").waitFor();
   await assert.rejects(attributesOf(dead), { name: "QueueDoesNotExist" });
   await sqs.deleteQueue({ QueueUrl: source });
@@ -243,7 +243,7 @@ test("the selected queues are tagged and deleted, and no other", { slow: true },
   await button(page, "Delete").click();
   await page.getByLabel("to confirm").fill("2 queues");
   await axe(page);
-  await button(page, "Permanently delete 2 queues").click();
+  await button(page, "Delete 2 queues").click();
   await said(page, "Deleted 2 queues.");
   assert.deepEqual((await sqs.listQueues({ QueueNamePrefix: stem })).QueueUrls, [urls[1]]);
 });

@@ -33,6 +33,8 @@ export const SCREENS = [
   ["cluster", "#/cluster", "text=/disk/i >> visible=true"],
   ["trace", "#/trace/5fea7756-0ea4-451a-a703-a558b933e274", "text=/^Searched/"],
   ["links", "#/links", "text=To create or delete remotes"],
+  ["deleted-queues", "#/deleted-queues", "h1:text('Deleted queues')"],
+  ["audit", "#/audit", "text=CreateQueue"],
   ["users", "#/access", "text=No users yet"],
   ["check", "#/access/check", "text=Source IP address"],
   ["queues", "#/queues?find=billing", "table[aria-label=Queues] .name >> text=billing-dead"],

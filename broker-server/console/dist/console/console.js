@@ -437,8 +437,16 @@ var SHAPES = {
   ListQueueFiguresResult: { queues: [[], "QueueFigures"], matching: [0] },
   GetSeriesResult: { queue: [null, "QueueFigures"], series: [null, "Series"], leaders: [[]], encrypted: [!1], clients: [[], "QueueClient"], pinned: [!1], movedMillis: [0], moveReason: [""] },
   ListDeniedRequestsResult: { requests: [[], "DeniedRequest"] },
-  BrowseMessagesResult: { messages: [[], "BrowsedMessage"], lookedAt: [0], total: [0], next: [0], parts: [0], incomplete: [!1], activeParts: [[]] },
+  BrowseMessagesResult: { messages: [[], "BrowsedMessage"], lookedAt: [0], total: [0], next: [0], parts: [0], incomplete: [!1], activeParts: [[]], matches: [0] },
   TakeOutResult: { taken: [[]], skipped: [[], "SkippedMessage"] },
+  MoveMatchesResult: { taskHandle: [""] },
+  ListMovesResult: { moves: [[], "MoveProgress"] },
+  PauseResult: { pause: [null, "Pause"], wasPaused: [!1] },
+  ListDeletedQueuesResult: { queues: [[], "KeptQueue"] },
+  UndeleteQueueResult: { queueUrl: [""], queue: [null, "KeptQueue"], pause: [null, "Pause"] },
+  EraseQueueResult: { queue: [null, "KeptQueue"] },
+  SearchArchiveResult: { messages: [[], "ArchivedMessage"], lookedAt: [0], next: [0] },
+  ListAuditEventsResult: { events: [[], "AuditedChange"], next: [0] },
   ListTopicFiguresResult: { topics: [[], "TopicFigures"], matching: [0] },
   ListSubscriptionFiguresResult: { topic: [null, "TopicFigures"], subscriptions: [[], "SubscriptionFigures"], series: [null, "TopicSeries"], rows: [0], failures: [[], "RecipientFailure"], endpoint: [""] },
   TestPublishResult: { verdicts: [[], "FilterVerdict"], subscriptions: [0], matching: [0] },
@@ -457,7 +465,6 @@ var SHAPES = {
   ListRemotesResult: { remotes: [[], "Remote"] },
   ListLinksResult: { links: [[], "LinkStatus"] },
   SqsGetQueueAttributesResult: { Attributes: [{}] },
-  SqsListMessageMoveTasksResult: { Results: [[], "SqsListMessageMoveTasksResultEntry"] },
   SqsListQueueTagsResult: { Tags: [{}] },
   SqsListQueuesResult: { QueueUrls: [[]] },
   SnsGetSubscriptionAttributesResult: { Attributes: [{}] },
@@ -484,7 +491,7 @@ var SHAPES = {
   CloudwatchDescribeAlarmsResult: { CompositeAlarms: [[], "CloudwatchOmitted"], MetricAlarms: [[], "CloudwatchMetricAlarm"], LogAlarms: [[], "CloudwatchOmitted"] },
   CloudwatchDescribeAlarmHistoryResult: { AlarmHistoryItems: [[], "CloudwatchAlarmHistoryItem"] },
   Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""], resourceArn: [""], repeatedCause: [!1] },
-  QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1] },
+  QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1], pause: [null, "Pause"] },
   Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1], resources: [{}] },
   Series: { firstMillis: [0], stepMillis: [0], visible: [[]], inFlight: [[]], oldestSeconds: [[]], sent: [[]], received: [[]], deleted: [[]], gaps: [[]] },
   RunningMove: { queue: [""], moved: [0], toMove: [0] },
@@ -496,8 +503,13 @@ var SHAPES = {
   DeniedRequest: { principal: [""], accessKey: [""], address: [""], action: [""], resource: [""], reason: [""], enforced: [!1], count: [0], lastMillis: [0], node: [""] },
   BrowsedMessage: { peeked: [null, "PeekedMessage"], sizeBytes: [0], topicArn: [""] },
   SkippedMessage: { number: [0], why: [""], tryAgain: [!1] },
+  MoveProgress: { taskHandle: [""], status: [""], failure: [""], startedMillis: [0], total: [0], lookedAt: [0], moved: [0], skipped: [0], filtered: [!1], deletes: [!1], destination: [""] },
+  Pause: { untilMillis: [0] },
+  KeptQueue: { name: [""], id: [0], messages: [0], deletedMillis: [0], keptUntilMillis: [0] },
+  ArchivedMessage: { number: [0], messageId: [""], publishedMillis: [0], group: [""], message: [""] },
+  AuditedChange: { millis: [0], operation: [""], resource: [""], user: [""], accessKey: [""], address: [""], node: [""], details: [""], id: [0] },
   TopicFigures: { name: [""], arn: [""], subscriptions: [0], unknown: [!1], published: [0], filteredOut: [0], lost: [0], failed: [0], unconfirmed: [0], denied: [!1], lostFew: [!1] },
-  SubscriptionFigures: { arn: [""], protocol: [""], endpoint: [""], filter: [""], raw: [!1], unconfirmed: [!1], queueGone: [!1], deadLetterQueue: [""], lastFailure: [""], lastFailureMillis: [0], nextTryMillis: [0], lastFailureDetail: [""], failing: [!1], deadLetterQueueGone: [!1], denied: [!1], subscribers: [0], broadcasts: [[], "BroadcastFigures"], member: [!1], deviceDisabled: [!1], deviceGone: [!1] },
+  SubscriptionFigures: { arn: [""], protocol: [""], endpoint: [""], filter: [""], raw: [!1], unconfirmed: [!1], queueGone: [!1], deadLetterQueue: [""], lastFailure: [""], lastFailureMillis: [0], nextTryMillis: [0], lastFailureDetail: [""], failing: [!1], deadLetterQueueGone: [!1], denied: [!1], subscribers: [0], broadcasts: [[], "BroadcastFigures"], member: [!1], deviceDisabled: [!1], deviceGone: [!1], pause: [null, "Pause"] },
   TopicSeries: { firstMillis: [0], stepMillis: [0], published: [[]], filteredOut: [[]], failed: [[]] },
   RecipientFailure: { endpoint: [""], messageId: [""], failure: [""], detail: [""], failedMillis: [0], retrying: [!1], recovered: [!1] },
   FilterVerdict: { subscriptionArn: [""], protocol: [""], endpoint: [""], gets: [!1], why: [""], filter: [""], subscribers: [0] },
@@ -552,7 +564,9 @@ var SHAPES = {
   SqsMessage: { Attributes: [{}], MessageAttributes: [{}, "SqsMessageAttributeValue"] },
   CloudwatchMetricStat: { Metric: [null, "CloudwatchMetric"] },
   TrafficSource: { kind: [""], id: [""], percent: [0], name: [""] },
-  CloudwatchMetric: { Dimensions: [[], "CloudwatchDimension"] }
+  CloudwatchMetric: { Dimensions: [[], "CloudwatchDimension"] },
+  PauseQueueResult: { pause: [null, "Pause"], wasPaused: [!1] },
+  PauseSubscriptionResult: { pause: [null, "Pause"], wasPaused: [!1] }
 };
 
 var shapes = SHAPES;
@@ -1405,7 +1419,8 @@ var PLACES = [
   },
   { path: "cluster", label: "Cluster", icon: "cluster", key: "c", needs: ["tern:DescribeCluster"] },
   { path: "links", label: "Links", icon: "link", key: "l", needs: ["tern:DescribeLinks"] },
-  { path: "access", label: "Access", icon: "lock", key: "a", needs: ["tern:DescribeAccess"] }
+  { path: "access", label: "Access", icon: "lock", key: "a", needs: ["tern:DescribeAccess"] },
+  { path: "audit", label: "Audit", icon: "user", key: "u", needs: ["tern:DescribeAudit"] }
 ];
 
 var KEYS = [
@@ -1944,12 +1959,12 @@ function flawOfPolicy(text) {
 }
 
 var BATCH = 100;
-async function redriveInBatches({ queueUrl: queueUrl2, to, perSecond, signal, onProgress }) {
+async function redriveInBatches({ queueUrl: queueUrl2, contains, to, perSecond, signal, onProgress }) {
   let progress = { moved: 0, total: 0, skipped: new Map() }, skip = (why, many = 1) => progress.skipped.set(why, (progress.skipped.get(why) ?? 0) + many), batch = Math.min(perSecond || BATCH, BATCH);
   for (let part = 0, parts = 1; part < parts; part++) {
     let left = Number.POSITIVE_INFINITY, beyond = 0;
     do {
-      let maxMessages = Math.min(batch, left), page = await call("BrowseMessages", { queueUrl: queueUrl2, part, beyond, maxMessages, previewBytes: 1 });
+      let maxMessages = Math.min(batch, left), page = await call("BrowseMessages", { queueUrl: queueUrl2, part, beyond, contains, maxMessages, previewBytes: 1 });
       beyond || (progress.total += page.total), [parts, left, beyond] = [page.parts, (beyond ? left : page.total) - page.lookedAt, page.next], left > 0 && page.incomplete && skip("it lies behind a long run of deleted messages; try again later", left);
       let numbers = page.messages.map(({ peeked }) => peeked?.number ?? 0), messageIds = page.messages.map(({ peeked }) => peeked?.message?.MessageId ?? "");
       if (perSecond && progress.moved && await new Promise((go2) => setTimeout(go2, 1e3 * numbers.length / perSecond)), signal.aborted) return progress;
@@ -1987,34 +2002,36 @@ function namesOf(senders) {
   return names.slice(0, NAMED).join(", ") + (names.length > NAMED ? ` and ${names.length - NAMED} more` : "");
 }
 
-var MOVING = ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:GetQueueAttributes"], NEEDS = {
-  look: ["sqs:ReceiveMessage"],
-  send: ["sqs:SendMessage"],
-  record: ["sqs:SetQueueAttributes"],
-  purge: ["sqs:PurgeQueue"],
-  delete: ["sqs:DeleteQueue"],
-  redrive: ["sqs:StartMessageMoveTask", ...MOVING],
-  stop: ["sqs:CancelMessageMoveTask", ...MOVING],
-  watch: ["sqs:ListMessageMoveTasks"]
-};
-function useQueueRights(name) {
-  let may = useMay(queueArn(name), [...new Set(Object.values(NEEDS).flat())]);
-  return Object.assign((what) => may(...NEEDS[what]), { known: may.known });
-}
-
 var TARGETS = [
   ["source", "Back to source"],
   ["other", "Another queue"]
-], TOLD_MILLIS = 36e5, sourceOf = (one, kind = "source queue") => one ? `its ${kind}` : `their ${kind}s`, canRedrive = (queue) => !!queue?.takesDeadLetters;
-function useBatches(name) {
+], sourceOf = (one, kind = "source queue") => one ? `its ${kind}` : `their ${kind}s`, canRedrive = (queue) => !!queue?.takesDeadLetters;
+function useBatches(name, contains = "") {
   let [progress, onProgress] = s2(), stop = A2(() => new AbortController(), []);
   y2(() => () => stop.abort(), []);
   async function run(to, perSecond) {
-    let batches = { queueUrl: queueUrl(name), to, perSecond, signal: stop.signal, onProgress }, { moved, total, skipped } = await redriveInBatches(batches).finally(() => onProgress(void 0)), done = `Redrove ${count(moved)} of ${plural(total, "message")}.`;
+    let batches = { queueUrl: queueUrl(name), contains, to, perSecond, signal: stop.signal, onProgress }, { moved, total, skipped } = await redriveInBatches(batches).finally(() => onProgress(void 0)), done = `Redrove ${count(moved)} of ${plural(total, "message")}.`;
     if (skipped.size === 0 || stop.signal.aborted) return done;
     throw refreshAll(), new Error([done, ...[...skipped].map(([why, many]) => `Skipped ${many}: ${why}.`)].join(" "));
   }
-  return { progress, run };
+  return { shown: a3($, { children: [
+    a3("p", { class: "muted", children: "Keep this dialog open until the redrive ends. If you close it, the remaining messages stay here." }),
+    progress && a3(Progress, { label: `Redrive of ${name}`, value: progress.moved, max: progress.total })
+  ] }), run };
+}
+function RateField(field) {
+  return a3(
+    TextField,
+    {
+      ...field,
+      label: "Messages per second",
+      type: "number",
+      min: 1,
+      max: 500,
+      placeholder: "As fast as possible",
+      hint: "1 to 500. Use a low rate to avoid overloading consumers."
+    }
+  );
 }
 function RedriveDialog({ name, onClose }) {
   let [to, setTo] = s2("source"), [other, setOther] = s2(""), [perSecond, setPerSecond] = s2(""), amount = useAmount(name, "ready"), senders = useSenders(queueArn(name)).deadLetters, sources = namesOf(senders), { data, error } = usePoll("GetSeries", { queueUrl: queueUrl(name) }, { everyMillis: 0 }), queue = data?.queue, inBatches = to === "source" ? queue?.forSubscriptions : queue?.onlyForSubscriptions, batches = useBatches(name), failed = senders.every(({ noun }) => noun === "topic") ? "subscription" : "failed target", kind = queue?.onlyForSubscriptions ? failed : inBatches ? "source" : "source queue", target = to === "other" ? other.trim() || "…" : sourceOf(amount === "1 message", kind);
@@ -2053,20 +2070,7 @@ function RedriveDialog({ name, onClose }) {
             onChange: setOther
           }
         ),
-        a3(
-          TextField,
-          {
-            label: "Messages per second",
-            type: "number",
-            autofocus: !0,
-            min: 1,
-            max: 500,
-            placeholder: "As fast as possible",
-            hint: "1 to 500. Use a low rate to avoid overloading consumers.",
-            value: perSecond,
-            onChange: setPerSecond
-          }
-        ),
+        a3(RateField, { autofocus: !0, value: perSecond, onChange: setPerSecond }),
         a3("p", { children: [
           "Messages that go to a queue get a new message ID, and their receive count is reset. This moves",
           " ",
@@ -2075,65 +2079,81 @@ function RedriveDialog({ name, onClose }) {
           a3("strong", { children: target }),
           "."
         ] }),
-        inBatches && a3("p", { class: "muted", children: "Keep this dialog open until the redrive ends. If you close it, the remaining messages stay here." }),
-        batches.progress && a3(Progress, { label: `Redrive of ${name}`, value: batches.progress.moved, max: batches.progress.total })
+        inBatches && batches.shown
       ]
     }
   );
 }
-var lastTask = async (name, signal) => (await call("ListMessageMoveTasks", { SourceArn: queueArn(name) }, signal)).Results[0];
-function RunningRedrive({ move: { queue, moved, toMove } }) {
-  let may = useQueueRights(queue), { run, busy, error } = useAct();
+
+var MOVING = ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:GetQueueAttributes"], NEEDS = {
+  look: ["sqs:ReceiveMessage"],
+  send: ["sqs:SendMessage"],
+  pause: ["sqs:PauseQueue"],
+  resume: ["sqs:PauseQueue"],
+  record: ["sqs:SetQueueAttributes"],
+  purge: ["sqs:PurgeQueue"],
+  delete: ["sqs:DeleteQueue"],
+  redrive: ["sqs:StartMessageMoveTask", ...MOVING],
+  stop: ["sqs:CancelMessageMoveTask", ...MOVING],
+  watch: ["sqs:ListMessageMoveTasks"]
+};
+function useQueueRights(name) {
+  let may = useMay(queueArn(name), [...new Set(Object.values(NEEDS).flat())]);
+  return Object.assign((what) => may(...NEEDS[what]), { known: may.known });
+}
+
+var TOLD_MILLIS = 36e5, lastTask = async (name, signal) => (await call("ListMoves", { queueUrl: queueUrl(name) }, signal)).moves[0], nounOf = (task) => task?.deletes ? "deletion" : task?.filtered && task.destination ? "move" : "redrive", verbOf = (task) => task.deletes ? "deleted" : "moved";
+function RunningRedrive({ move: { queue, moved, toMove }, task }) {
+  let may = useQueueRights(queue), { run, busy, error } = useAct(), noun = nounOf(task), label = `${capitalized(noun)} ${task?.deletes ? "in" : "of"}`, done = task?.lookedAt ?? moved;
   async function stop() {
-    let task = await lastTask(queue);
-    return task?.Status !== "RUNNING" ? "The redrive has already finished." : (await call("CancelMessageMoveTask", { TaskHandle: task.TaskHandle }), `Stopped the redrive of ${queue}. Messages that were already moved are not moved back.`);
+    let last = await lastTask(queue);
+    return last?.status !== "RUNNING" ? `The ${noun} has already finished.` : (await call("CancelMessageMoveTask", { TaskHandle: last.taskHandle }), `Stopped the ${noun} of ${queue}. Messages that were already ${verbOf(last)} are not brought back.`);
   }
   return a3($, { children: [
     a3("div", { class: "card row queue-redrive", children: [
       a3("p", { children: [
         a3(Icon, { name: "redrive" }),
-        " Redrive of ",
+        " ",
+        label,
+        " ",
         a3("a", { href: queueHref(queue), children: queue })
       ] }),
-      a3(Progress, { label: `Redrive of ${queue}`, value: moved, max: toMove }),
+      a3(Progress, { label: `${label} ${queue}`, value: done, max: toMove }),
       a3("span", { class: "muted", children: [
-        count(moved),
+        task?.filtered && `${verbOf(task)} ${count(moved)}, searched `,
+        count(done),
         " of ",
         count(toMove),
         " · ",
-        percent(moved, toMove)
+        percent(done, toMove)
       ] }),
       may("stop") && a3(Button, { small: !0, busy, onClick: () => run(stop), children: "Stop" })
     ] }),
     a3(ErrorNotice, { error })
   ] });
 }
-function LastRedrive({ name }) {
-  let [running, setRunning] = s2(!1), { data: task } = useLoad(name, (signal) => lastTask(name, signal), running ? { everyMillis: 1e3 } : {}), runs = task?.Status === "RUNNING" || task?.Status === "CANCELLING";
+function LastTask({ name }) {
+  let [running, setRunning] = s2(!1), { data: task } = useLoad(name, (signal) => lastTask(name, signal), running ? { everyMillis: 1e3 } : {}), runs = task?.status === "RUNNING";
   if (y2(() => {
     running && !runs && refreshAll(), setRunning(runs);
   }, [runs]), !task) return null;
-  let {
-    ApproximateNumberOfMessagesMoved: moved = 0,
-    ApproximateNumberOfMessagesToMove: toMove = 0,
-    StartedTimestamp = 0
-  } = task;
-  if (runs) return a3(RunningRedrive, { move: { queue: name, moved, toMove } });
-  if (Date.now() - StartedTimestamp > TOLD_MILLIS) return null;
-  let ending = { FAILED: "failed after moving", CANCELLED: "was stopped after moving" }[task.Status ?? ""] ?? "moved";
-  return a3(Notice, { tone: task.Status === "FAILED" ? "bad" : "info", children: [
-    "The last redrive (started ",
-    a3(Time, { millis: StartedTimestamp }),
+  let { moved, total, skipped, status, deletes } = task;
+  if (runs) return a3(RunningRedrive, { move: { queue: name, moved, toMove: total }, task });
+  if (Date.now() - task.startedMillis > TOLD_MILLIS) return null;
+  let doing = deletes ? "deleting" : "moving", ending = { FAILED: `failed after ${doing}`, CANCELLED: `was stopped after ${doing}` }[status] ?? verbOf(task);
+  return a3(Notice, { tone: status === "FAILED" ? "bad" : skipped ? "warn" : "info", children: [
+    "The last ",
+    nounOf(task),
+    " (started ",
+    a3(Time, { millis: task.startedMillis }),
     ") ",
     ending,
     " ",
     plural(moved, "message"),
-    " to",
-    " ",
-    task.DestinationArn ? nameOf(task.DestinationArn) : sourceOf(moved === 1),
-    ".",
-    " ",
-    a3(Text, { children: task.FailureReason ?? "" })
+    !deletes && ` to ${task.destination || sourceOf(moved === 1)}`,
+    ". ",
+    a3(Text, { children: task.failure }),
+    skipped > 0 && `Matches that stayed, because they were in flight or have no source queue: ${count(skipped)}.`
   ] });
 }
 
@@ -2710,6 +2730,7 @@ function RecordDialog({ name, isTopic, onClose }) {
   ] });
 }
 
+var KEPT = "A queue with messages can be undeleted for a day, unless space is short or the node is in test mode.";
 function PurgeDialog({ name, onClose }) {
   let amount = useAmount(name, "all"), act2 = () => call("PurgeQueue", { QueueUrl: queueUrl(name) }).then(() => `Purged ${name}.`);
   return a3(
@@ -2738,14 +2759,16 @@ function DeleteDialog({ name, onClose }) {
     {
       title: `Delete ${name}`,
       name,
-      button: `Permanently delete ${name} and ${amount}`,
+      button: `Delete ${name} and ${amount}`,
       act: act2,
       onClose,
       children: [
         a3("p", { children: [
           "This deletes the queue with its settings and ",
           a3("strong", { children: amount }),
-          ", and cannot be undone. You can reuse the name after 60 seconds."
+          ". You can reuse the name after 60 seconds.",
+          " ",
+          KEPT
         ] }),
         a3(SendersWarning, { arn: queueArn(name) })
       ]
@@ -2753,9 +2776,11 @@ function DeleteDialog({ name, onClose }) {
   );
 }
 
-var SendDialog = lazy(async () => (await import("./messages.js")).SendDialog), ACTS = {
+var SendDialog = lazy(async () => (await import("./messages.js")).SendDialog), PauseDialog = lazy(async () => (await import("./on-call.js")).PauseQueueDialog), ResumeDialog = lazy(async () => (await import("./on-call.js")).ResumeQueueDialog), ACTS = {
   send: { label: "Send", icon: "send", danger: !1, Dialog: SendDialog },
   redrive: { label: "Redrive", icon: "redrive", danger: !1, Dialog: RedriveDialog },
+  pause: { label: "Pause queue", icon: "pause", danger: !1, Dialog: PauseDialog },
+  resume: { label: "Resume queue", icon: "play", danger: !1, Dialog: ResumeDialog },
   record: { label: "Record for tracing", icon: "search", danger: !1, Dialog: RecordDialog },
   purge: { label: "Purge", icon: "close", danger: !0, Dialog: PurgeDialog },
   delete: { label: "Delete queue", icon: "trash", danger: !0, Dialog: DeleteDialog }
@@ -2932,7 +2957,7 @@ function Queue({ name, tab }) {
       title: name,
       parent: PARENT,
       about: a3(About, { name, answer: poll.data }),
-      actions: a3(Acts2, { name, may, deadLetters: canRedrive(figures) }),
+      actions: a3(Acts2, { name, may, deadLetters: canRedrive(figures), paused: !!figures?.pause }),
       children: [
         a3("p", { class: "queue-url", children: [
           a3("code", { children: queueUrl(name) }),
@@ -2946,7 +2971,7 @@ function Queue({ name, tab }) {
             tabs: tabs.map(([each, label]) => ({ label, href: queueHref(name, each), current: each === shown }))
           }
         ),
-        canRedrive(figures) && may("watch") && a3(LastRedrive, { name }),
+        (canRedrive(figures) || shown === "messages") && may("watch") && a3(LastTask, { name }),
         !shown && a3(Loaded, { poll, children: ({ queue, series, clients }) => queue && a3(Now, { queue, series, clients, may }) }),
         shown === "messages" && a3(Messages, { name, figures }),
         shown === "settings" && a3(Settings, { name, encrypted: poll.data?.encrypted }),
@@ -2963,6 +2988,7 @@ function About({ name, answer }) {
   return a3($, { children: [
     a3(Badge, { children: isFifo(name) ? "FIFO" : "Standard" }),
     answer?.queue?.takesDeadLetters && a3(Badge, { children: "Dead-letter queue" }),
+    answer?.queue?.pause && a3(Badge, { tone: "warn", children: "Paused" }),
     answer?.pinned && a3(Badge, { children: "Pinned" }),
     a3("span", { class: "hint hide-narrow", children: [
       partitions.length === 1 && `partition ${partitions[0]}${leader ? `, leader ${leader}` : ""}`,
@@ -2971,13 +2997,21 @@ function About({ name, answer }) {
     ] })
   ] });
 }
-function Acts2({ name, may, deadLetters }) {
+function Acts2({ name, may, deadLetters, paused: paused2 }) {
   let mayAlarm = useMay(queueArn(`alarm:${name}-backlog`).replace(":sqs:", ":cloudwatch:"), [PUT_ALARM]);
   return a3($, { children: [
+    paused2 && may("resume") && a3(Button, { icon: "play", onClick: () => ask("resume"), children: "Resume" }),
     deadLetters && may("redrive") && a3(Button, { kind: "primary", icon: "redrive", onClick: () => ask("redrive"), children: "Redrive" }),
     may("send") && a3(Button, { kind: deadLetters ? void 0 : "primary", icon: "send", onClick: () => ask("send"), children: "Send" }),
     mayAlarm(PUT_ALARM) && a3(Button, { onClick: () => ask("notify"), children: "Notify me" }),
-    (may("record") || may("purge") || may("delete")) && a3(Menu, { label: "More", children: a3(QueueActItems, { name, acts: ["record", "purge", "delete"], onAsk: ({ act: act2 }) => ask(act2) }) })
+    (may("pause") || may("record") || may("purge") || may("delete")) && a3(Menu, { label: "More", children: a3(
+      QueueActItems,
+      {
+        name,
+        acts: [!paused2 && "pause", "record", "purge", "delete"],
+        onAsk: ({ act: act2 }) => ask(act2)
+      }
+    ) })
   ] });
 }
 function Gone({ name, seen }) {
@@ -2986,13 +3020,21 @@ function Gone({ name, seen }) {
     {
       icon: "queue",
       title: seen ? `${name} was deleted` : "Queue not found",
-      actions: a3(Button, { href: "#/queues", children: "Show all queues" }),
+      actions: a3($, { children: [
+        a3(Button, { href: "#/queues", children: "Show all queues" }),
+        a3(Button, { href: "#/deleted-queues", children: "Deleted queues" })
+      ] }),
       children: !seen && "It may have been deleted, or the link may be for another cluster or account."
     }
   ) }) });
 }
 
-var tagQueue = (name, key, value) => call("TagQueue", { QueueUrl: queueUrl(name), Tags: { [key]: value } });
+var SETTINGS = {
+  "tern:retry-backoff": "Such as 10s..15m. Each receive hides a message twice as long, up to the second time.",
+  "tern:max-messages": "New messages are throttled when the queue has so many.",
+  "tern:max-bytes": "New messages are throttled when the queue has so many bytes.",
+  "tern:max-wait-seconds": "The longest normal wait of a message. A longer one raises a warning."
+}, tagQueue = (name, key, value) => call("TagQueue", { QueueUrl: queueUrl(name), Tags: { [key]: value } });
 function TagDialog({
   names,
   tag = tagQueue,
@@ -3010,11 +3052,20 @@ function TagDialog({
         required: !0,
         autofocus: !0,
         hint: "An existing tag with this key is replaced.",
+        suggestions: tag === tagQueue ? Object.keys(SETTINGS) : void 0,
         value: key,
         onChange: setKey
       }
     ),
-    a3(TextField, { label: "Value", value, onChange: setValue })
+    a3(
+      TextField,
+      {
+        label: "Value",
+        hint: tag === tagQueue && Object.hasOwn(SETTINGS, key) && SETTINGS[key],
+        value,
+        onChange: setValue
+      }
+    )
   ] }) });
 }
 
@@ -3045,28 +3096,21 @@ function DeleteSeveral({ queues, onDone, onClose }) {
       }), deleted.current++;
     return onDone(), `Deleted ${what}.`;
   }
-  return a3(
-    TypeNameDialog,
-    {
-      title: `Delete ${what}`,
-      name: what,
-      button: `Permanently delete ${what}`,
-      act: act2,
-      onClose,
-      children: [
-        a3("ul", { children: queues.map((queue) => a3("li", { children: [
-          queue.name,
-          " ",
-          a3("span", { class: "muted", children: [
-            "with ",
-            queue.unknown ? "its messages" : plural(held(queue), "message"),
-            queue.takesDeadLetters && "; used as a dead-letter queue"
-          ] })
-        ] }, queue.name)) }),
-        a3(Notice, { tone: "warn", children: "This cannot be undone. Topics and applications can no longer send to a deleted queue." })
-      ]
-    }
-  );
+  return a3(TypeNameDialog, { title: `Delete ${what}`, name: what, button: `Delete ${what}`, act: act2, onClose, children: [
+    a3("ul", { children: queues.map((queue) => a3("li", { children: [
+      queue.name,
+      " ",
+      a3("span", { class: "muted", children: [
+        "with ",
+        queue.unknown ? "its messages" : plural(held(queue), "message"),
+        queue.takesDeadLetters && "; used as a dead-letter queue"
+      ] })
+    ] }, queue.name)) }),
+    a3(Notice, { tone: "warn", children: [
+      "Topics and applications can no longer send to a deleted queue. ",
+      KEPT
+    ] })
+  ] });
 }
 
 var KINDS = [
@@ -3081,6 +3125,7 @@ var KINDS = [
   "group-blocked": "group blocked",
   "move-failed": "redrive failed",
   "moves-wait": "moves waiting",
+  paused: "paused",
   "no-receiver": "no consumers",
   "falls-behind": "falling behind",
   "in-flight": "near in-flight limit",
@@ -3102,7 +3147,10 @@ function Queues() {
     {
       title: "Queues",
       about: poll.data && count(poll.data.matching),
-      actions: may("sqs:CreateQueue") && a3(Button, { kind: "primary", icon: "plus", onClick: () => setParams({ new: !0 }, "replace"), children: "Create queue" }),
+      actions: a3($, { children: [
+        a3(Button, { href: "#/deleted-queues", children: "Deleted queues" }),
+        may("sqs:CreateQueue") && a3(Button, { kind: "primary", icon: "plus", onClick: () => setParams({ new: !0 }, "replace"), children: "Create queue" })
+      ] }),
       children: [
         a3("div", { class: "row", children: [
           a3(
@@ -3169,7 +3217,7 @@ function columns(now, onAsk) {
         QueueActItems,
         {
           name: queue.name,
-          acts: ["send", canRedrive(queue) && "redrive", "purge", "delete"],
+          acts: ["send", canRedrive(queue) && "redrive", queue.pause ? "resume" : "pause", "purge", "delete"],
           onAsk
         }
       ) })
@@ -3193,7 +3241,7 @@ function DeadLetters({ queue: { deadLetterQueue, deadLetters } }) {
   ] }) : a3("span", { class: "muted", children: "–" });
 }
 
-var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Push = lazy(async () => (await import("./topics.js")).Push), Streams2 = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), events = () => import("./events.js"), Schedules = lazy(async () => (await events()).Schedules), Schedule = lazy(async () => (await events()).Schedule), Buses = lazy(async () => (await events()).Buses), Bus = lazy(async () => (await events()).Bus), Rule = lazy(async () => (await events()).Rule), Alarms = lazy(async () => (await events()).Alarms), Alarm = lazy(async () => (await events()).Alarm), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Trace = lazy(async () => (await import("./trace.js")).Trace), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
+var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Push = lazy(async () => (await import("./topics.js")).Push), Streams2 = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), events = () => import("./events.js"), Schedules = lazy(async () => (await events()).Schedules), Schedule = lazy(async () => (await events()).Schedule), Buses = lazy(async () => (await events()).Buses), Bus = lazy(async () => (await events()).Bus), Rule = lazy(async () => (await events()).Rule), Alarms = lazy(async () => (await events()).Alarms), Alarm = lazy(async () => (await events()).Alarm), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Trace = lazy(async () => (await import("./trace.js")).Trace), Audit = lazy(async () => (await import("./on-call.js")).Audit), DeletedQueues = lazy(async () => (await import("./on-call.js")).DeletedQueues), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
 function Screen({ path: [place, name, tab], overview }) {
   let [thrown, retry] = b((error) => reportError(error));
   if (thrown)
@@ -3203,6 +3251,10 @@ function Screen({ path: [place, name, tab], overview }) {
       return a3(Overview, { poll: overview });
     case "queues":
       return name ? a3(Queue, { name, tab }) : a3(Queues, {});
+    case "deleted-queues":
+      return a3(DeletedQueues, {});
+    case "audit":
+      return a3(Audit, {});
     case "topics":
       return name ? a3(Topic, { name, tab }) : a3(Topics, {});
     case "push":
@@ -3464,6 +3516,10 @@ export {
   redrivePolicy,
   flawOfPolicy,
   useFeeders,
+  canRedrive,
+  useBatches,
+  RateField,
+  useQueueRights,
   exactly,
   AttributeField,
   ReceivesField,

@@ -1,9 +1,4 @@
 import {
-  AttributeFields,
-  BodyField,
-  FifoFields
-} from "./shared-message-fields.js";
-import {
   Body,
   envelopeOf,
   publishedIn
@@ -11,6 +6,11 @@ import {
 import {
   named
 } from "./shared-table.js";
+import {
+  AttributeFields,
+  BodyField,
+  FifoFields
+} from "./shared-message-fields.js";
 import {
   UNLESS_DUPLICATE,
   attributeMistake,
@@ -42,6 +42,7 @@ import {
   Notice,
   PAGE_ROWS,
   QueueField,
+  RateField,
   SearchField,
   SelectField,
   Table,
@@ -54,6 +55,7 @@ import {
   asApiError,
   bytes,
   call,
+  canRedrive,
   classes,
   clock,
   count,
@@ -62,6 +64,7 @@ import {
   go,
   href,
   hrefWith,
+  isFifo,
   moment,
   nameOf,
   plural,
@@ -74,10 +77,12 @@ import {
   setParams,
   topicHref,
   useAct,
+  useBatches,
   useFeeders,
   useLoad,
   useMay,
   usePoll,
+  useQueueRights,
   useRoute,
   y
 } from "./console.js";
@@ -918,6 +923,104 @@ function Pages({ view, rows, more }) {
   ] });
 }
 
+var ACTS = [
+  ["redrive", "Redrive"],
+  ["move", "Move"],
+  ["delete", "Delete"]
+];
+function useTally(name, contains) {
+  let [shown, setShown] = s({ matches: 0, lookedAt: 0 });
+  async function tally(signal) {
+    let sum = { matches: 0, lookedAt: 0 }, incomplete = !1;
+    for (let part = 0, parts = 1; part < parts; part++) {
+      let beyond = 0;
+      do {
+        let request = { queueUrl: queueUrl(name), part, beyond, contains, countOnly: !0 }, page = await call("BrowseMessages", request, signal);
+        sum.matches += page.matches, sum.lookedAt += page.lookedAt, incomplete ||= page.incomplete, [parts, beyond] = [page.parts, page.next], setShown({ ...sum });
+      } while (beyond > 0);
+    }
+    setShown({ ...sum, ended: incomplete ? "incomplete" : "whole" });
+  }
+  return y(() => {
+    let stop = new AbortController();
+    return tally(stop.signal).catch((thrown) => setShown((old) => ({ ...old, error: asApiError(thrown) }))), () => stop.abort();
+  }, [name, contains]), shown;
+}
+function MatchesDialog({ name, search, figures, onClose }) {
+  let [kind, setKind] = s(canRedrive(figures) ? "redrive" : "move"), [other, setOther] = s(""), [perSecond, setPerSecond] = s(""), [inFlight, setInFlight] = s(!1), { matches, lookedAt, ended, error } = useTally(name, search), batches = useBatches(name, search), inBatches = kind === "redrive" && figures?.forSubscriptions, many = plural(matches, "message");
+  async function act() {
+    return inBatches ? batches.run("source", Number(perSecond)) : (await call("MoveMatches", {
+      queueUrl: queueUrl(name),
+      where: search,
+      to: { redrive: "source", move: queueUrl(other), delete: "nowhere" }[kind],
+      perSecond: Number(perSecond),
+      inFlight: inFlight && kind !== "redrive"
+    }), `Started to ${kind} ${many}.`);
+  }
+  let button = {
+    redrive: `Redrive ${many}`,
+    move: `Move ${many}${other && ` to ${other}`}`,
+    delete: `Permanently delete ${many}`
+  }[kind];
+  return a(
+    ActDialog,
+    {
+      title: `All matches in ${name}`,
+      button,
+      danger: kind === "delete",
+      disabled: ended !== "whole" || matches === 0 || kind === "move" && !other,
+      act,
+      onClose,
+      children: [
+        a("p", { children: [
+          ended ? "" : "Counting… ",
+          a("strong", { children: [
+            count(matches),
+            " of ",
+            plural(lookedAt, "message")
+          ] }),
+          " ",
+          "match",
+          " ",
+          a("code", { children: a(Text, { children: search }) }),
+          "."
+        ] }),
+        a(ErrorNotice, { error }),
+        ended === "incomplete" && a(Notice, { tone: "warn", children: "The count stopped at a long run of deleted messages. Try again in a few minutes." }),
+        a(
+          Choice,
+          {
+            label: "Action",
+            options: ACTS.filter(([each]) => each !== "redrive" || canRedrive(figures)),
+            value: kind,
+            onChange: setKind
+          }
+        ),
+        kind === "move" && a(
+          QueueField,
+          {
+            label: "Destination queue",
+            fits: (each) => each !== name && isFifo(each) === isFifo(name),
+            value: other,
+            onChange: (typed) => setOther(typed.trim())
+          }
+        ),
+        a(RateField, { value: perSecond, onChange: setPerSecond }),
+        kind !== "redrive" && a(
+          Checkbox,
+          {
+            label: "Include messages in flight",
+            hint: "A consumer may still be processing them.",
+            value: inFlight,
+            onChange: setInFlight
+          }
+        ),
+        inBatches ? batches.shown : a("p", { class: "muted", children: "The cluster does this in the background, also to matches that arrive before you confirm. You can watch and stop it on this page." })
+      ]
+    }
+  );
+}
+
 function Messages({ name, figures }) {
   let view = viewOf(name, useRoute().params), may = useMay(queueArn(name), ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:SendMessage"]);
   return may.known ? may("sqs:ReceiveMessage") ? a(
@@ -963,7 +1066,7 @@ function Browser({
     let part = await filledPart(queueUrl(view.name), others, signal);
     part !== void 0 && !signal.aborted && ask({ part }, "replace");
   }), a("div", { class: classes("messages", view.open > 0 && "with-detail"), children: [
-    a(Toolbar, { view, scan }),
+    a(Toolbar, { view, scan, figures }),
     a("div", { class: "stack messages-list", children: a(Loaded, { poll: scan, children: (shown) => a(
       List,
       {
@@ -989,8 +1092,8 @@ function Browser({
     )
   ] });
 }
-function Toolbar({ view, scan }) {
-  let { newer = 0, manyNewer, rows = [], next } = scan.data ?? {}, parts = [view.part, ...otherParts(scan.data, view.part)].sort((one, other) => one - other);
+function Toolbar({ view, scan, figures }) {
+  let may = useQueueRights(view.name), [takesAll, setTakesAll] = s(!1), { newer = 0, manyNewer, rows = [], next } = scan.data ?? {}, parts = [view.part, ...otherParts(scan.data, view.part)].sort((one, other) => one - other);
   function refresh() {
     let onThisPage = !view.newestFirst && !view.back && !next && rows.length + newer <= PAGE_ROWS;
     newer && !onThisPage && ask({ order: "newest" }), scan.refresh();
@@ -1021,6 +1124,8 @@ function Toolbar({ view, scan }) {
         onChange: (part) => ask({ part: Number(part), stay: !0, message: 0 })
       }
     ),
+    view.search.trim() && !view.state && may("redrive") && a(Button, { onClick: () => setTakesAll(!0), children: "All matches" }),
+    takesAll && a(MatchesDialog, { name: view.name, search: view.search, figures, onClose: () => setTakesAll(!1) }),
     a("span", { class: classes("end", newer > 0 && "messages-newer"), children: a(Button, { icon: "refresh", onClick: refresh, children: newer ? `${count(newer)}${manyNewer ? "+" : ""} newer` : "Refresh" }) })
   ] });
 }

@@ -13,6 +13,10 @@ import {
   toWire
 } from "./shared-draft.js";
 import {
+  PauseDialog,
+  ResumeDialog
+} from "./shared-pause.js";
+import {
   useEdits
 } from "./shared-edits.js";
 import "./shared-json.js";
@@ -64,6 +68,7 @@ import {
   clock,
   copy,
   count,
+  dateTime,
   go,
   href,
   hrefWith,
@@ -674,6 +679,8 @@ var ACTIONS = [
   "sns:Subscribe",
   "sns:Unsubscribe",
   "sns:DeleteTopic",
+  "sns:PauseSubscription",
+  "sns:ReadArchive",
   "sns:GetTopicAttributes",
   "sns:SetTopicAttributes",
   "sns:GetSubscriptionAttributes",
@@ -709,6 +716,12 @@ function State({ row }) {
       row.denied || row.deadLetterQueue && !row.deadLetterQueueGone ? "" : ", so its messages are lost"
     ] });
   if (row.unconfirmed) return a(Status, { severity: "LOOK", children: "Pending confirmation: no messages are delivered yet" });
+  if (row.pause)
+    return a(Status, { severity: "LOOK", children: [
+      "Paused",
+      row.pause.untilMillis > 0 && ` until ${dateTime(row.pause.untilMillis)}`,
+      ": its deliveries wait"
+    ] });
   if (!row.lastFailure) return null;
   let words = a(Text, { children: row.lastFailureDetail || row.lastFailure }), next = row.nextTryMillis;
   return row.failing ? a(Status, { severity: "LOOK", children: [
@@ -741,6 +754,7 @@ function Acts({ row, may, archivedSince, open: open2 }) {
     may("sns:GetSubscriptionAttributes") && a(MenuItem, { icon: "filter", onClick: () => open2("filter"), children: changes ? "Edit filter policy" : "Test filter policy" }),
     row.unconfirmed && may("sns:Subscribe") && a(MenuItem, { icon: "refresh", onClick: () => open2("confirm"), children: "Request confirmation" }),
     archivedSince && changes && a(MenuItem, { icon: "redrive", onClick: () => open2("replay"), children: "Replay the archive" }),
+    row.protocol !== "sqs" && !row.unconfirmed && !row.member && may("sns:PauseSubscription") && a(MenuItem, { icon: row.pause ? "play" : "pause", onClick: () => open2("pause"), children: row.pause ? "Resume deliveries" : "Pause deliveries" }),
     a(MenuItem, { icon: "copy", onClick: () => copy(row.arn), children: "Copy ARN" }),
     may("sns:Unsubscribe") && a(MenuItem, { icon: "trash", danger: !0, onClick: () => open2("remove"), children: "Unsubscribe" })
   ] });
@@ -804,6 +818,7 @@ function Subscriptions({
       filter: a(FilterDialog, { ...dialog }),
       confirm: a(AskAgain, { ...dialog, topicArn: topicArn2 }),
       replay: a(ReplayDialog, { ...dialog, since: rights.archivedSince ?? "" }),
+      pause: a(Pausing, { ...dialog }),
       remove: a(Unsubscribe, { ...dialog })
     }[chosen.act]
   ] });
@@ -837,6 +852,18 @@ function AskAgain({ topicArn: topicArn2, row, to, onClose }) {
       }
     )
   ] });
+}
+function Pausing({ row, to, onClose }) {
+  let Dialog2 = row.pause ? ResumeDialog : PauseDialog;
+  return a(
+    Dialog2,
+    {
+      name: to,
+      write: (change) => call("PauseSubscription", { subscriptionArn: row.arn, ...change }),
+      onClose,
+      children: row.pause ? "The waiting deliveries are sent at once." : "Deliveries wait for up to 25 days, and use up no retries."
+    }
+  );
 }
 function Unsubscribe({ row, to, onClose }) {
   async function remove() {
@@ -975,8 +1002,9 @@ function NewTopic({ onClose }) {
   ] });
 }
 
-var Settings = lazy(async () => (await import("./setup.js")).TopicSettings), Access = lazy(async () => (await import("./setup.js")).TopicAccess), TABS = [
+var Settings = lazy(async () => (await import("./setup.js")).TopicSettings), Access = lazy(async () => (await import("./setup.js")).TopicAccess), Archive = lazy(async () => (await import("./on-call.js")).Archive), TABS = [
   ["", "Monitoring"],
+  ["archive", "Archive"],
   ["settings", "Settings"],
   ["access", "Policy and tags"]
 ], TRAFFIC = {
@@ -1018,13 +1046,16 @@ function Topic({ name, tab }) {
           Tabs,
           {
             label: "Topic",
-            tabs: TABS.map(([each, label]) => ({
+            tabs: TABS.filter(
+              ([each]) => each !== "archive" || attributes.BeginningArchiveTime && may("sns:ReadArchive")
+            ).map(([each, label]) => ({
               label,
               href: href(["topics", name, each].filter(Boolean)),
               current: each === shown
             }))
           }
         ),
+        shown === "archive" && a(Archive, { name }),
         shown === "settings" && a(Settings, { name }),
         shown === "access" && a(Access, { name }),
         a(Loaded, { poll, children: ({ subscriptions, series, rows, failures, endpoint }) => !shown && a($, { children: [

@@ -18,6 +18,7 @@ export const PLACES = [
   { path: "cluster", label: "Cluster", icon: "cluster", key: "c", needs: ["tern:DescribeCluster"] },
   { path: "links", label: "Links", icon: "link", key: "l", needs: ["tern:DescribeLinks"] },
   { path: "access", label: "Access", icon: "lock", key: "a", needs: ["tern:DescribeAccess"] },
+  { path: "audit", label: "Audit", icon: "user", key: "u", needs: ["tern:DescribeAudit"] },
 ] as const;
 
 export type Place = (typeof PLACES)[number];

@@ -25,6 +25,8 @@ const Topology = lazy(async () => (await import("../screens/topology/topology.la
 const Access = lazy(async () => (await import("../screens/access/access.lazy")).Access);
 const Links = lazy(async () => (await import("../screens/links/links.lazy")).Links);
 const Trace = lazy(async () => (await import("../screens/trace/trace.lazy")).Trace);
+const Audit = lazy(async () => (await import("../screens/on-call/on-call.lazy")).Audit);
+const DeletedQueues = lazy(async () => (await import("../screens/on-call/on-call.lazy")).DeletedQueues);
 const Cluster = lazy(async () => (await import("../screens/cluster/cluster.lazy")).Cluster);
 
 export function Screen({ path: [place, name, tab], overview }: { path: string[]; overview: Poll<GetOverviewResult> }) {
@@ -40,6 +42,10 @@ export function Screen({ path: [place, name, tab], overview }: { path: string[];
       return <Overview poll={overview} />;
     case "queues":
       return name ? <Queue name={name} tab={tab} /> : <Queues />;
+    case "deleted-queues":
+      return <DeletedQueues />;
+    case "audit":
+      return <Audit />;
     case "topics":
       return name ? <Topic name={name} tab={tab} /> : <Topics />;
     case "push":

@@ -1,5 +1,5 @@
 // The tab of a queue's messages. It never receives one.
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { QueueFigures } from "../../api";
 import { count } from "../../format";
 import {
@@ -17,8 +17,10 @@ import {
 import { useLoad } from "../../poll";
 import { useRoute } from "../../route";
 import { queueArn, queueUrl, session, useMay } from "../../session";
+import { useQueueRights } from "../queue/rights";
 import { Detail } from "./detail";
 import { List } from "./list";
+import { MatchesDialog } from "./matches";
 import { filledPart, otherParts, type Scan, useScan } from "./scan";
 import { ask, STATES, type View, viewOf } from "./view";
 
@@ -88,7 +90,7 @@ function Browser({
   });
   return (
     <div class={classes("messages", view.open > 0 && "with-detail")}>
-      <Toolbar view={view} scan={scan} />
+      <Toolbar view={view} scan={scan} figures={figures} />
       <div class="stack messages-list">
         <Loaded poll={scan}>
           {(shown) => (
@@ -118,7 +120,9 @@ function Browser({
   );
 }
 
-function Toolbar({ view, scan }: { view: View; scan: Scan }) {
+function Toolbar({ view, scan, figures }: { view: View; scan: Scan; figures?: QueueFigures }) {
+  const may = useQueueRights(view.name);
+  const [takesAll, setTakesAll] = useState(false);
   const { newer = 0, manyNewer, rows = [], next } = scan.data ?? {};
   const parts = [view.part, ...otherParts(scan.data, view.part)].sort((one, other) => one - other);
   function refresh() {
@@ -148,6 +152,12 @@ function Toolbar({ view, scan }: { view: View; scan: Scan }) {
           value={String(view.part)}
           onChange={(part) => ask({ part: Number(part), stay: true, message: 0 })}
         />
+      )}
+      {view.search.trim() && !view.state && may("redrive") && (
+        <Button onClick={() => setTakesAll(true)}>All matches</Button>
+      )}
+      {takesAll && (
+        <MatchesDialog name={view.name} search={view.search} figures={figures} onClose={() => setTakesAll(false)} />
       )}
       <span class={classes("end", newer > 0 && "messages-newer")}>
         <Button icon="refresh" onClick={refresh}>

@@ -7,7 +7,7 @@ import type { Poll } from "../../poll";
 import { isOwn, session, useMay } from "../../session";
 import { Charts, LEVELS, RATES } from "../charts/charts";
 import { endOf, isApplication, troubleHref, typeOf } from "../connectors/model";
-import { RunningRedrive } from "../queue/redrive";
+import { RunningRedrive } from "../queue/task";
 import { NewQueueForm } from "../queues/new-queue";
 import { NoListing } from "../queues/no-listing";
 import { Advice, messageReason, messagesHref } from "./advice";

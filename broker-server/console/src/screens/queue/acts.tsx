@@ -6,10 +6,14 @@ import { RedriveDialog } from "./redrive";
 import { useQueueRights } from "./rights";
 
 const SendDialog = lazy(async () => (await import("../messages/messages.lazy")).SendDialog);
+const PauseDialog = lazy(async () => (await import("../on-call/on-call.lazy")).PauseQueueDialog);
+const ResumeDialog = lazy(async () => (await import("../on-call/on-call.lazy")).ResumeQueueDialog);
 
 const ACTS = {
   send: { label: "Send", icon: "send", danger: false, Dialog: SendDialog },
   redrive: { label: "Redrive", icon: "redrive", danger: false, Dialog: RedriveDialog },
+  pause: { label: "Pause queue", icon: "pause", danger: false, Dialog: PauseDialog },
+  resume: { label: "Resume queue", icon: "play", danger: false, Dialog: ResumeDialog },
   record: { label: "Record for tracing", icon: "search", danger: false, Dialog: RecordDialog },
   purge: { label: "Purge", icon: "close", danger: true, Dialog: PurgeDialog },
   delete: { label: "Delete queue", icon: "trash", danger: true, Dialog: DeleteDialog },

@@ -6,6 +6,8 @@ const BATCH = 100;
 
 export interface Batches {
   queueUrl: string;
+  /** A search; empty for all messages. */
+  contains: string;
   /** "source", or the URL of a queue. */
   to: string;
   /** 0 for no limit. */
@@ -21,7 +23,7 @@ export interface BatchProgress {
   skipped: Map<string, number>;
 }
 
-export async function redriveInBatches({ queueUrl, to, perSecond, signal, onProgress }: Batches) {
+export async function redriveInBatches({ queueUrl, contains, to, perSecond, signal, onProgress }: Batches) {
   const progress: BatchProgress = { moved: 0, total: 0, skipped: new Map() };
   const skip = (why: string, many = 1) => progress.skipped.set(why, (progress.skipped.get(why) ?? 0) + many);
   const batch = Math.min(perSecond || BATCH, BATCH);
@@ -31,7 +33,7 @@ export async function redriveInBatches({ queueUrl, to, perSecond, signal, onProg
     let beyond = 0;
     do {
       const maxMessages = Math.min(batch, left);
-      const page = await call("BrowseMessages", { queueUrl, part, beyond, maxMessages, previewBytes: 1 });
+      const page = await call("BrowseMessages", { queueUrl, part, beyond, contains, maxMessages, previewBytes: 1 });
       if (!beyond) progress.total += page.total;
       [parts, left, beyond] = [page.parts, (beyond ? left : page.total) - page.lookedAt, page.next];
       if (left > 0 && page.incomplete) skip("it lies behind a long run of deleted messages; try again later", left);

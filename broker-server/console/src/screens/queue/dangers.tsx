@@ -1,4 +1,4 @@
-// The two acts on a queue that cannot be undone.
+// The two acts that remove all messages of a queue.
 
 import { call } from "../../api";
 import { TypeNameDialog } from "../../parts";
@@ -6,6 +6,9 @@ import { go, useRoute } from "../../route";
 import { queueArn, queueUrl } from "../../session";
 import { SendersWarning } from "../connectors/senders";
 import { useAmount } from "./facts";
+
+export const KEPT =
+  "A queue with messages can be undeleted for a day, unless space is short or the node is in test mode.";
 
 export function PurgeDialog({ name, onClose }: { name: string; onClose(): void }) {
   const amount = useAmount(name, "all");
@@ -38,13 +41,13 @@ export function DeleteDialog({ name, onClose }: { name: string; onClose(): void 
     <TypeNameDialog
       title={`Delete ${name}`}
       name={name}
-      button={`Permanently delete ${name} and ${amount}`}
+      button={`Delete ${name} and ${amount}`}
       act={act}
       onClose={onClose}
     >
       <p>
-        This deletes the queue with its settings and <strong>{amount}</strong>, and cannot be undone. You can reuse the
-        name after 60 seconds.
+        This deletes the queue with its settings and <strong>{amount}</strong>. You can reuse the name after 60 seconds.{" "}
+        {KEPT}
       </p>
       <SendersWarning arn={queueArn(name)} />
     </TypeNameDialog>

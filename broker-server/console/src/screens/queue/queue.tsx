@@ -8,8 +8,9 @@ import { queueArn, queueUrl, useMay } from "../../session";
 import { isAct, type QueueAct, QueueActDialog, QueueActItems } from "./acts";
 import { isFifo } from "./attributes";
 import { Now } from "./now";
-import { canRedrive, LastRedrive } from "./redrive";
+import { canRedrive } from "./redrive";
 import { type QueueRights, useQueueRights } from "./rights";
+import { LastTask } from "./task";
 
 const Messages = lazy(async () => (await import("../messages/messages.lazy")).Messages);
 const Settings = lazy(async () => (await import("./setup.lazy")).Settings);
@@ -42,7 +43,7 @@ export function Queue({ name, tab }: { name: string; tab?: string }) {
       title={name}
       parent={PARENT}
       about={<About name={name} answer={poll.data} />}
-      actions={<Acts name={name} may={may} deadLetters={canRedrive(figures)} />}
+      actions={<Acts name={name} may={may} deadLetters={canRedrive(figures)} paused={!!figures?.pause} />}
     >
       <p class="queue-url">
         <code>{queueUrl(name)}</code> <CopyButton label="Copy queue URL" text={queueUrl(name)} />
@@ -51,7 +52,7 @@ export function Queue({ name, tab }: { name: string; tab?: string }) {
         label="Queue"
         tabs={tabs.map(([each, label]) => ({ label, href: queueHref(name, each), current: each === shown }))}
       />
-      {canRedrive(figures) && may("watch") && <LastRedrive name={name} />}
+      {(canRedrive(figures) || shown === "messages") && may("watch") && <LastTask name={name} />}
       {!shown && (
         <Loaded poll={poll}>
           {({ queue, series, clients }) => queue && <Now queue={queue} series={series} clients={clients} may={may} />}
@@ -74,6 +75,7 @@ function About({ name, answer }: { name: string; answer?: GetSeriesResult }) {
     <>
       <Badge>{isFifo(name) ? "FIFO" : "Standard"}</Badge>
       {answer?.queue?.takesDeadLetters && <Badge>Dead-letter queue</Badge>}
+      {answer?.queue?.pause && <Badge tone="warn">Paused</Badge>}
       {answer?.pinned && <Badge>Pinned</Badge>}
       <span class="hint hide-narrow">
         {partitions.length === 1 && `partition ${partitions[0]}${leader ? `, leader ${leader}` : ""}`}
@@ -84,10 +86,22 @@ function About({ name, answer }: { name: string; answer?: GetSeriesResult }) {
   );
 }
 
-function Acts({ name, may, deadLetters }: { name: string; may: QueueRights; deadLetters: boolean }) {
+interface ActsProps {
+  name: string;
+  may: QueueRights;
+  deadLetters: boolean;
+  paused: boolean;
+}
+
+function Acts({ name, may, deadLetters, paused }: ActsProps) {
   const mayAlarm = useMay(queueArn(`alarm:${name}-backlog`).replace(":sqs:", ":cloudwatch:"), [PUT_ALARM]);
   return (
     <>
+      {paused && may("resume") && (
+        <Button icon="play" onClick={() => ask("resume")}>
+          Resume
+        </Button>
+      )}
       {deadLetters && may("redrive") && (
         <Button kind="primary" icon="redrive" onClick={() => ask("redrive")}>
           Redrive
@@ -99,9 +113,13 @@ function Acts({ name, may, deadLetters }: { name: string; may: QueueRights; dead
         </Button>
       )}
       {mayAlarm(PUT_ALARM) && <Button onClick={() => ask("notify")}>Notify me</Button>}
-      {(may("record") || may("purge") || may("delete")) && (
+      {(may("pause") || may("record") || may("purge") || may("delete")) && (
         <Menu label="More">
-          <QueueActItems name={name} acts={["record", "purge", "delete"]} onAsk={({ act }) => ask(act)} />
+          <QueueActItems
+            name={name}
+            acts={[!paused && "pause", "record", "purge", "delete"]}
+            onAsk={({ act }) => ask(act)}
+          />
         </Menu>
       )}
     </>
@@ -115,7 +133,12 @@ function Gone({ name, seen }: { name: string; seen: boolean }) {
         <Empty
           icon="queue"
           title={seen ? `${name} was deleted` : "Queue not found"}
-          actions={<Button href="#/queues">Show all queues</Button>}
+          actions={
+            <>
+              <Button href="#/queues">Show all queues</Button>
+              <Button href="#/deleted-queues">Deleted queues</Button>
+            </>
+          }
         >
           {!seen && "It may have been deleted, or the link may be for another cluster or account."}
         </Empty>

@@ -5,6 +5,8 @@ const MOVING = ["sqs:ReceiveMessage", "sqs:DeleteMessage", "sqs:GetQueueAttribut
 const NEEDS = {
   look: ["sqs:ReceiveMessage"],
   send: ["sqs:SendMessage"],
+  pause: ["sqs:PauseQueue"],
+  resume: ["sqs:PauseQueue"],
   record: ["sqs:SetQueueAttributes"],
   purge: ["sqs:PurgeQueue"],
   delete: ["sqs:DeleteQueue"],

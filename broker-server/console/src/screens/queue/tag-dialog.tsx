@@ -6,6 +6,14 @@ import { plural } from "../../format";
 import { ActDialog, TextField } from "../../parts";
 import { queueUrl } from "../../session";
 
+/** The tags that change what a queue does. */
+const SETTINGS: Record<string, string> = {
+  "tern:retry-backoff": "Such as 10s..15m. Each receive hides a message twice as long, up to the second time.",
+  "tern:max-messages": "New messages are throttled when the queue has so many.",
+  "tern:max-bytes": "New messages are throttled when the queue has so many bytes.",
+  "tern:max-wait-seconds": "The longest normal wait of a message. A longer one raises a warning.",
+};
+
 export const tagQueue = (name: string, key: string, value: string): Promise<unknown> =>
   call("TagQueue", { QueueUrl: queueUrl(name), Tags: { [key]: value } });
 
@@ -33,10 +41,16 @@ export function TagDialog({
           required
           autofocus
           hint="An existing tag with this key is replaced."
+          suggestions={tag === tagQueue ? Object.keys(SETTINGS) : undefined}
           value={key}
           onChange={setKey}
         />
-        <TextField label="Value" value={value} onChange={setValue} />
+        <TextField
+          label="Value"
+          hint={tag === tagQueue && Object.hasOwn(SETTINGS, key) && SETTINGS[key]}
+          value={value}
+          onChange={setValue}
+        />
       </div>
     </ActDialog>
   );

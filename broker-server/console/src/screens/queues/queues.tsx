@@ -42,6 +42,7 @@ const PROBLEMS: Record<string, string> = {
   "group-blocked": "group blocked",
   "move-failed": "redrive failed",
   "moves-wait": "moves waiting",
+  paused: "paused",
   "no-receiver": "no consumers",
   "falls-behind": "falling behind",
   "in-flight": "near in-flight limit",
@@ -76,11 +77,14 @@ export function Queues() {
       title="Queues"
       about={poll.data && count(poll.data.matching)}
       actions={
-        may("sqs:CreateQueue") && (
-          <Button kind="primary" icon="plus" onClick={() => setParams({ new: true }, "replace")}>
-            Create queue
-          </Button>
-        )
+        <>
+          <Button href="#/deleted-queues">Deleted queues</Button>
+          {may("sqs:CreateQueue") && (
+            <Button kind="primary" icon="plus" onClick={() => setParams({ new: true }, "replace")}>
+              Create queue
+            </Button>
+          )}
+        </>
       }
     >
       <div class="row">
@@ -163,7 +167,7 @@ function columns(
         <Menu icon="more" label={`Actions for ${queue.name}`}>
           <QueueActItems
             name={queue.name}
-            acts={["send", canRedrive(queue) && "redrive", "purge", "delete"]}
+            acts={["send", canRedrive(queue) && "redrive", queue.pause ? "resume" : "pause", "purge", "delete"]}
             onAsk={onAsk}
           />
         </Menu>

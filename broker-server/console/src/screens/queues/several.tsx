@@ -4,6 +4,7 @@ import { asApiError, call, type QueueFigures } from "../../api";
 import { plural } from "../../format";
 import { Button, Notice, TypeNameDialog } from "../../parts";
 import { queueArn, queueUrl, useMay } from "../../session";
+import { KEPT } from "../queue/dangers";
 import { TagDialog } from "../queue/tag-dialog";
 import { held } from "./columns";
 
@@ -48,13 +49,7 @@ function DeleteSeveral({ queues, onDone, onClose }: { queues: QueueFigures[]; on
     return `Deleted ${what}.`;
   }
   return (
-    <TypeNameDialog
-      title={`Delete ${what}`}
-      name={what}
-      button={`Permanently delete ${what}`}
-      act={act}
-      onClose={onClose}
-    >
+    <TypeNameDialog title={`Delete ${what}`} name={what} button={`Delete ${what}`} act={act} onClose={onClose}>
       <ul>
         {queues.map((queue) => (
           <li key={queue.name}>
@@ -66,7 +61,7 @@ function DeleteSeveral({ queues, onDone, onClose }: { queues: QueueFigures[]; on
           </li>
         ))}
       </ul>
-      <Notice tone="warn">This cannot be undone. Topics and applications can no longer send to a deleted queue.</Notice>
+      <Notice tone="warn">Topics and applications can no longer send to a deleted queue. {KEPT}</Notice>
     </TypeNameDialog>
   );
 }

@@ -4,7 +4,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { useAct } from "../../act";
 import { call, type SubscriptionFigures } from "../../api";
-import { ago, plural, visible } from "../../format";
+import { ago, dateTime, plural, visible } from "../../format";
 import {
   ActDialog,
   Badge,
@@ -23,6 +23,7 @@ import {
 } from "../../parts";
 import { queueHref } from "../../route";
 import { type May, useMay } from "../../session";
+import { PauseDialog, ResumeDialog } from "../on-call/pause";
 import { FilterDialog } from "./filter";
 import { enable } from "./push";
 import { ReplayDialog } from "./replay";
@@ -34,13 +35,15 @@ export const ACTIONS = [
   "sns:Subscribe",
   "sns:Unsubscribe",
   "sns:DeleteTopic",
+  "sns:PauseSubscription",
+  "sns:ReadArchive",
   "sns:GetTopicAttributes",
   "sns:SetTopicAttributes",
   "sns:GetSubscriptionAttributes",
   "sns:SetSubscriptionAttributes",
 ] as const;
 
-type Act = "edit" | "filter" | "confirm" | "replay" | "remove";
+type Act = "edit" | "filter" | "confirm" | "replay" | "pause" | "remove";
 type Of = { row: SubscriptionFigures };
 interface Rights {
   may: May<(typeof ACTIONS)[number]>;
@@ -102,6 +105,12 @@ function State({ row }: Of) {
       </Status>
     );
   if (row.unconfirmed) return <Status severity="LOOK">Pending confirmation: no messages are delivered yet</Status>;
+  if (row.pause)
+    return (
+      <Status severity="LOOK">
+        Paused{row.pause.untilMillis > 0 && ` until ${dateTime(row.pause.untilMillis)}`}: its deliveries wait
+      </Status>
+    );
   if (!row.lastFailure) return null;
   const words = <Text>{row.lastFailureDetail || row.lastFailure}</Text>;
   const next = row.nextTryMillis;
@@ -164,6 +173,11 @@ function Acts({ row, may, archivedSince, open }: Of & Rights & { open(act: Act):
       {archivedSince && changes && (
         <MenuItem icon="redrive" onClick={() => open("replay")}>
           Replay the archive
+        </MenuItem>
+      )}
+      {row.protocol !== "sqs" && !row.unconfirmed && !row.member && may("sns:PauseSubscription") && (
+        <MenuItem icon={row.pause ? "play" : "pause"} onClick={() => open("pause")}>
+          {row.pause ? "Resume deliveries" : "Pause deliveries"}
         </MenuItem>
       )}
       <MenuItem icon="copy" onClick={() => copy(row.arn)}>
@@ -249,6 +263,7 @@ export function Subscriptions({
           filter: <FilterDialog {...dialog} />,
           confirm: <AskAgain {...dialog} topicArn={topicArn} />,
           replay: <ReplayDialog {...dialog} since={rights.archivedSince ?? ""} />,
+          pause: <Pausing {...dialog} />,
           remove: <Unsubscribe {...dialog} />,
         }[chosen.act]}
     </div>
@@ -286,6 +301,21 @@ function AskAgain({ topicArn, row, to, onClose }: DialogProps & { topicArn: stri
         />
       )}
     </ActDialog>
+  );
+}
+
+function Pausing({ row, to, onClose }: DialogProps) {
+  const Dialog = row.pause ? ResumeDialog : PauseDialog;
+  return (
+    <Dialog
+      name={to}
+      write={(change) => call("PauseSubscription", { subscriptionArn: row.arn, ...change })}
+      onClose={onClose}
+    >
+      {row.pause
+        ? "The waiting deliveries are sent at once."
+        : "Deliveries wait for up to 25 days, and use up no retries."}
+    </Dialog>
   );
 }
 

@@ -41,9 +41,11 @@ import { addressOf } from "./trial";
 
 const Settings = lazy(async () => (await import("../queue/setup.lazy")).TopicSettings);
 const Access = lazy(async () => (await import("../queue/setup.lazy")).TopicAccess);
+const Archive = lazy(async () => (await import("../on-call/on-call.lazy")).Archive);
 
 const TABS = [
   ["", "Monitoring"],
+  ["archive", "Archive"],
   ["settings", "Settings"],
   ["access", "Policy and tags"],
 ] as const;
@@ -122,13 +124,16 @@ export function Topic({ name, tab }: { name: string; tab?: string }) {
       {may("sns:GetTopicAttributes") && (
         <Tabs
           label="Topic"
-          tabs={TABS.map(([each, label]) => ({
+          tabs={TABS.filter(
+            ([each]) => each !== "archive" || (attributes.BeginningArchiveTime && may("sns:ReadArchive")),
+          ).map(([each, label]) => ({
             label,
             href: href(["topics", name, each].filter(Boolean)),
             current: each === shown,
           }))}
         />
       )}
+      {shown === "archive" && <Archive name={name} />}
       {shown === "settings" && <Settings name={name} />}
       {shown === "access" && <Access name={name} />}
       <Loaded poll={poll}>

@@ -22,17 +22,17 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 @Tag("system")
 class ControlsRestoreTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Tern LAUNCHER = new Tern(Map.of());
 
   @TempDir private Path folder = Path.of("");
 
   @Test
   void pausesTasksDeletedQueuesAndTheTrailAreRestored() throws IOException {
     Path backup = folder.resolve("backup");
-    Tern original;
     try (TernCluster cluster =
             TernCluster.start(ClusterSpec.ofNodes("controls", 1).leavesAtOnce());
         SqsClient sqs = AwsClients.client(SqsClient.builder(), cluster.endpoints().getFirst())) {
-      original = Tern.inProcess(cluster.grpcTargets().getFirst());
+      Tern original = Tern.inProcess(cluster.grpcTargets().getFirst());
       for (String queue : new String[] {"paused", "kept", "erased", "slow", "from.fifo"}) {
         done(original, "queue create " + queue);
         boolean isFifo = queue.endsWith(".fifo");
@@ -49,7 +49,8 @@ class ControlsRestoreTest {
       done(original, "queue create to.fifo");
       done(original, "queue move-messages from.fifo --where tea --to to.fifo --no-wait");
       await().atMost(PATIENCE).until(() -> done(original, "audit").contains("MoveMatches"));
-      done(original, "cluster backup " + backup);
+      done(
+          LAUNCHER, "cluster backup " + backup + " --endpoint=" + cluster.grpcTargets().getFirst());
     }
 
     try (TernCluster cluster =
@@ -57,7 +58,7 @@ class ControlsRestoreTest {
                 ClusterSpec.ofNodes("controls-restored", 1).leavesAtOnce(),
                 (node, data) ->
                     done(
-                        original,
+                        LAUNCHER,
                         "cluster restore " + backup + " --data=" + data + " --node-id=" + node));
         SqsClient sqs = AwsClients.client(SqsClient.builder(), cluster.endpoints().getFirst())) {
       Tern tern = Tern.inProcess(cluster.grpcTargets().getFirst());
@@ -68,7 +69,7 @@ class ControlsRestoreTest {
       done(tern, "queue undelete kept");
       assertThat(done(tern, "queue receive kept --wait 20s")).contains("tea");
       assertThat(done(tern, "queue receive slow --wait 20s")).contains("tea");
-      assertThat(done(tern, "queue peek slow")).containsPattern("in flight for (59|1 ?h)");
+      assertThat(done(tern, "queue peek slow")).containsPattern("in flight for 3\\d{3}");
       assertThat(done(tern, "queue redrive from.fifo --status")).contains("still running");
       done(tern, "queue redrive from.fifo --cancel");
 

@@ -10,6 +10,7 @@ import io.tern.state.MachineImage;
 import io.tern.state.PartitionImage;
 import io.tern.state.ReplicatedMachine;
 import io.tern.state.catalogue.CatalogueMachine;
+import io.tern.state.catalogue.DeletedQueue;
 import io.tern.state.catalogue.PartState;
 import io.tern.state.index.IndexCache;
 import io.tern.state.partition.PartitionMachine;
@@ -151,6 +152,28 @@ class GoldenLogTest {
         .flatMap(queue -> queue.layout().states())
         .contains(PartState.values());
     assertThat(machine.hash()).isEqualTo(0xcde3_6ee3_5cb1_93d7L);
+  }
+
+  @Test
+  void tasksWithAFilter() throws IOException {
+    PartitionMachine machine = PartitionMachine.empty();
+    replayWithCheckpoint("logic-37-partition", machine);
+
+    assertThat(machine.image().queues())
+        .flatMap(queue -> queue.tasks())
+        .anyMatch(task -> task.filter() != null);
+    assertThat(machine.hash()).isEqualTo(0x0ed8_c94a_dc27_0145L);
+  }
+
+  @Test
+  void pausedAndDeletedQueues() throws IOException {
+    CatalogueMachine machine = CatalogueMachine.empty();
+    replayWithCheckpoint("logic-37-catalogue", machine);
+
+    assertThat(machine.image().queues())
+        .anyMatch(DeletedQueue::isDeleted)
+        .anyMatch(queue -> queue.pausedUntilMillis() > 0);
+    assertThat(machine.hash()).isEqualTo(0x79fc_800a_d62d_96f7L);
   }
 
   private void replayWithCheckpoint(String name, ReplicatedMachine machine) throws IOException {

@@ -117,6 +117,9 @@ record MoveMatchesApi(
             .setTotal(task.toMove())
             .setLookedAt(task.moved())
             .setMoved(task.moved());
+    if (task.destination() != null) {
+      progress.setDestination(task.destination().name().name());
+    }
     MoveFilter filter = task.filter();
     return filter == null
         ? progress
