@@ -179,7 +179,7 @@ function Change({ event: { operation, resource, details } }) {
 function Caller({ event: { user, accessKey, address, node } }) {
   return a($, { children: [
     a("p", { title: `${user} ${accessKey}`, children: a(Text, { children: short(user) || accessKey }) }),
-    a("p", { class: "hint", children: a(Text, { children: `${address} at ${node}` }) })
+    a("p", { class: "hint", title: `Answered by ${node}`, children: a(Text, { children: address }) })
   ] });
 }
 

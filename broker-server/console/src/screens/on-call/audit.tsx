@@ -97,8 +97,8 @@ function Caller({ event: { user, accessKey, address, node } }: { event: AuditedC
       <p title={`${user} ${accessKey}`}>
         <Text>{short(user) || accessKey}</Text>
       </p>
-      <p class="hint">
-        <Text>{`${address} at ${node}`}</Text>
+      <p class="hint" title={`Answered by ${node}`}>
+        <Text>{address}</Text>
       </p>
     </>
   );
