@@ -29,7 +29,13 @@ public final class MessageSearch {
   private static final Pattern TIME = Pattern.compile("sent\\s*([<>]=?)\\s*(.*)");
   private static final Pattern EQUALS = Pattern.compile(PATH + "\\s*==?\\s*(.*)");
   private static final Pattern OPERATOR =
-      Pattern.compile(PATH + "(\\s*!=|\\s+([<>]=?|<>|=~|~)\\s).*");
+      Pattern.compile(
+          PATH
+              + "(\\s*!=|\\s+([<>]=?|<>|=~|~)\\s|\\s*[<>]=?\\s*-?\\d).*|\\(+\\s*"
+              + PATH
+              + "\\s*[=<>!].*");
+  private static final Pattern LAST_TIME =
+      Pattern.compile("(?s)(.*\\S)\\s+and\\s+sent\\s*([<>]=?)\\s*(\\S+)");
 
   /** In a value, these show that its author expected an operator that there is not. */
   private static final Pattern STRAY =
@@ -48,13 +54,25 @@ public final class MessageSearch {
       throw invalid(
           "A search text may have at most " + BrowseLimits.SEARCH_CHARACTERS + " characters.");
     }
-    List<String> conditions = conditions(asked.strip());
+    String rest = withoutLastTimes(asked.strip());
+    List<String> conditions = conditions(rest);
     if (conditions.stream().anyMatch(MessageSearch::isExpression)) {
-      isCompound = conditions.size() > 1;
+      isCompound |= conditions.size() > 1;
       conditions.forEach(this::add);
     } else {
-      texts.add(new TextCondition(asked.strip(), /* isLiteral= */ false));
+      texts.add(new TextCondition(rest, /* isLiteral= */ false));
     }
+  }
+
+  /** A time range at the end only narrows a search: a phrase before it stays one phrase. */
+  private String withoutLastTimes(String asked) {
+    Matcher last = LAST_TIME.matcher(masked(asked));
+    if (!last.matches()) {
+      return asked;
+    }
+    isCompound = true;
+    addTime(last.group(2), millis(last.group(3)));
+    return withoutLastTimes(asked.substring(0, last.end(1)));
   }
 
   private static List<String> conditions(String asked) {

@@ -40,6 +40,9 @@ final class TextCondition {
   private final boolean isId;
   private final @Nullable BigDecimal number;
 
+  /** A comparison is found in text only as whole words: customer=17 is not in customer=170. */
+  private final @Nullable Pattern wholeWords;
+
   /**
    * @param isLiteral whether it is only text, whatever it looks like
    */
@@ -54,6 +57,11 @@ final class TextCondition {
     quoted = written.matches("\".*\"|'.*'");
     value = quoted ? written.substring(1, written.length() - 1) : written;
     number = NUMBER.matcher(written).matches() ? new BigDecimal(written) : null;
+    wholeWords =
+        compares && !written.equals("=")
+            ? Pattern.compile(
+                "(?<![\\p{L}\\p{N}_.-])" + Pattern.quote(text) + "(?![.:@-]?[\\p{L}\\p{N}_])")
+            : null;
   }
 
   static boolean isId(String text) {
@@ -79,7 +87,8 @@ final class TextCondition {
   }
 
   private boolean isIn(String other) {
-    return other.toLowerCase(Locale.ROOT).contains(text);
+    String lower = other.toLowerCase(Locale.ROOT);
+    return lower.contains(text) && (wholeWords == null || wholeWords.matcher(lower).find());
   }
 
   private boolean isInAttribute(ContentAttribute attribute) {

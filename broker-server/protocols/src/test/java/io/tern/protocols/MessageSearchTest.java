@@ -24,6 +24,13 @@ class MessageSearchTest {
           TÉA                      | one téa                           | true
           t.a                      | tea                               | false
           a=1                      | b=2&a=1                           | true
+          a=17                     | a=170&b=1                         | false
+          a=17                     | a=17.5 extra=17                   | false
+          a = 17                   | a = 170, then a = 17.             | true
+          a=17                     | {"a":18,"url":"/o?a=175"}         | false
+          'a=17'                   | a=170                             | true
+          salt and pepper and sent < 2000-01-01T00:00:00Z | pepper and salt | false
+          tea or cake and sent > 1970-01-01T00:00:00Z and sent < 2000-01-01T00:00:00Z | tea or cake | true
           a.b = 17                 | {"x":{"b":1},"a":{"b":17}}        | true
           $.a.b == 17              | {"a":{"b":"17"}}                  | true
           b = 17                   | {"a":{"b":17}}                    | false
@@ -81,6 +88,9 @@ class MessageSearchTest {
         "a = 1 or b = 2",
         "a != 1",
         "a > 1",
+        "a>=1",
+        "a = 1 and b>1",
+        "(a = 1)",
         "a = 1 && b = 2",
         "a = 1 and",
         "and a = 1",

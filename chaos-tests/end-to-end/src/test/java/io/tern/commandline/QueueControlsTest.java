@@ -127,6 +127,11 @@ class QueueControlsTest {
     queue("empty", 0);
     done("queue delete empty");
     String url = queue("twice", 30, "--partitions=2", "--visibility-timeout=7m");
+    String policy =
+        """
+        {"Statement":[{"Effect":"Deny","Principal":"*","Action":"sqs:PurgeQueue","Resource":"arn:aws:sqs:us-east-1:000000000000:twice"}]}\
+        """;
+    sqs.setQueueAttributes(r -> r.queueUrl(url).attributesWithStrings(Map.of("Policy", policy)));
     done("queue delete twice");
     assertThat(done("queue list")).doesNotContain("twice");
     queue("twice", 1);
@@ -140,10 +145,25 @@ class QueueControlsTest {
 
     awaitMessages("again", 30);
     assertThat(done("queue describe again")).containsPattern("VisibilityTimeout +7m");
+    assertThat(
+            sqs.getQueueAttributes(r -> r.queueUrl("again").attributeNamesWithStrings("Policy"))
+                .attributesAsStrings()
+                .get("Policy"))
+        .contains(":again")
+        .doesNotContain("twice");
     assertThat(done("queue deleted")).doesNotContain("twice");
     assertThat(done("audit --resource twice --operation Undelete"))
         .contains("as=again")
         .doesNotContain("CreateQueue");
+  }
+
+  @Test
+  void theTrailNamesTheUserThatWasCreated() {
+    done("user create joe");
+
+    assertThat(done("audit --resource joe"))
+        .containsOnlyOnce("ApplyAccess")
+        .contains("user=created");
   }
 
   @Test

@@ -83,6 +83,8 @@ final class Matches {
             .setPerSecond(checkedRate())
             .setInFlight(inFlight)
             .build();
+    // Whoever may not watch the task is refused before it starts.
+    var _ = queue.moves();
     String handle = queue.session().console().moveMatches(request).getTaskHandle();
     MoveProgress move = noWait ? queue.find(handle) : queue.await(handle);
     if (!noWait && (!move.getStatus().equals("COMPLETED") || move.getSkipped() > 0)) {

@@ -15,6 +15,7 @@ import io.tern.support.Pause;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.RpcLimits;
 import io.tern.support.rpc.Session;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** Follows and cancels the move tasks of one queue. */
@@ -25,12 +26,15 @@ record MoveProgressView(Console console, Session session, String name, String ur
     this(console, session, name, QueueNames.url(session, name));
   }
 
-  private MoveProgress newest(Predicate<MoveProgress> isMeant, String otherwise) {
+  List<MoveProgress> moves() {
     return session
         .console()
         .listMoves(ListMovesRequest.newBuilder().setQueueUrl(url).build())
-        .getMovesList()
-        .stream()
+        .getMovesList();
+  }
+
+  private MoveProgress newest(Predicate<MoveProgress> isMeant, String otherwise) {
+    return moves().stream()
         .filter(isMeant)
         .findFirst()
         .orElseThrow(() -> CommandFailure.refused(otherwise.formatted(name)));

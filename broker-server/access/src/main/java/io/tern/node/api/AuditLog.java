@@ -106,10 +106,7 @@ public final class AuditLog {
         new AuditRecord(call, caller, request, arn, arns.types(), role, fields, requestId, error);
     values.add(record);
     LOG.info(line.toString(), values.toArray());
-    // Refused calls and sessions are many, and would push the changes out of the trail.
-    if (error == null && call.isChange() && !call.service().equals("sts")) {
-      arns.trail().accept(record.change());
-    }
+    record.change(response).ifPresent(arns.trail());
   }
 
   /** The same for the console, which asks for figures and settings every few seconds. */
@@ -256,10 +253,15 @@ public final class AuditLog {
    * sets instead, without the values: some are secret.
    */
   static String target(Message request) {
+    return named(request).orElseGet(() -> fieldNames(request));
+  }
+
+  /** The resource that a request names, if it is about one. */
+  static Optional<String> named(Message request) {
     Optional<Needs.Right> right =
         AuditedCall.of(request).right(request).filter(each -> !each.of().isEmpty());
     if (right.isPresent()) {
-      return inLine(right.get().named(request));
+      return Optional.of(inLine(right.get().named(request)));
     }
     // A request may begin with the whole definition that it creates.
     FieldDescriptor first = request.getDescriptorForType().findFieldByNumber(1);
@@ -272,9 +274,13 @@ public final class AuditLog {
     for (String name : TARGETS) {
       FieldDescriptor field = subject.getDescriptorForType().findFieldByName(name);
       if (field != null) {
-        return inLine(String.valueOf(subject.getField(field)));
+        return Optional.of(inLine(String.valueOf(subject.getField(field))));
       }
     }
+    return Optional.empty();
+  }
+
+  static String fieldNames(Message request) {
     return request.getAllFields().keySet().stream()
         .map(FieldDescriptor::getName)
         .collect(Collectors.joining(","));

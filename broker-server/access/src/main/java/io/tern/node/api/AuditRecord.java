@@ -2,6 +2,10 @@ package io.tern.node.api;
 
 import com.google.protobuf.Message;
 import io.tern.node.access.AuditEvent;
+import io.tern.proto.access.AccessChange;
+import io.tern.proto.access.ApplyAccessRequest;
+import io.tern.proto.access.ApplyAccessResult;
+import io.tern.proto.access.RemoveAccessResult;
 import io.tern.proto.console.AuditedChange;
 import io.tern.protocols.Needs;
 import io.tern.protocols.TernException;
@@ -9,9 +13,13 @@ import io.tern.state.Arn;
 import io.tern.state.TopicName;
 import io.tern.state.limits.ControlLimits;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,25 +75,59 @@ record AuditRecord(
     return members;
   }
 
-  /** As the audit trail keeps it. */
-  AuditedChange.Builder change() {
-    String resource =
+  /**
+   * As the audit trail keeps it, if it has changed anything. Refused calls, sessions and the
+   * bookkeeping of imports are many, and would push the changes out of the trail.
+   */
+  Optional<AuditedChange.Builder> change(@Nullable Message response) {
+    if (error != null
+        || !call.isChange()
+        || call.service().equals("sts")
+        || call.operation().endsWith("Applied")
+        || (request instanceof ApplyAccessRequest apply && apply.getDryRun())) {
+      return Optional.empty();
+    }
+    return switch (response) {
+      case ApplyAccessResult applied -> ofAccess(applied.getChangesList());
+      case RemoveAccessResult removed -> ofAccess(removed.getChangesList());
+      case null, default -> Optional.of(ofResource());
+    };
+  }
+
+  private Optional<AuditedChange.Builder> ofAccess(List<AccessChange> changes) {
+    Stream<String> names = changes.stream().map(each -> each.getObject().getName());
+    Stream<String> details =
+        changes.stream()
+            .map(each ->
+                (each.getObject().getKind() + "=" + each.getChange()).toLowerCase(Locale.ROOT));
+    return changes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(change(names.collect(Collectors.joining(" ")), details));
+  }
+
+  private AuditedChange.Builder ofResource() {
+    Optional<String> resource =
         call.right(request)
             .filter(right -> !right.field().isEmpty())
             .map(this::resource)
             .filter(text -> !text.isEmpty())
-            .orElseGet(() -> AuditLog.target(request, arn));
+            .or(() -> Optional.ofNullable(arn))
+            .or(() -> AuditLog.named(request));
+    return change(
+        resource.orElse(""),
+        resource.isEmpty() && parameters.isEmpty()
+            ? Stream.of(AuditLog.fieldNames(request))
+            : parameters.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()));
+  }
+
+  private AuditedChange.Builder change(String resource, Stream<String> details) {
     return AuditedChange.newBuilder()
         .setOperation(call.operation())
         .setResource(cut(resource))
         .setUser(cut(caller.identity().principal().arn()))
         .setAccessKey(cut(caller.identity().accessKey()))
         .setAddress(cut(caller.identity().origin().address()))
-        .setDetails(
-            cut(
-                parameters.entrySet().stream()
-                    .map(each -> each.getKey() + "=" + each.getValue())
-                    .collect(Collectors.joining(" "))));
+        .setDetails(cut(details.collect(Collectors.joining(" "))));
   }
 
   private static String cut(String text) {

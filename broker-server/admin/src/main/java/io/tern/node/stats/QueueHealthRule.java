@@ -186,7 +186,8 @@ enum QueueHealthRule {
       case NO_RECEIVER ->
           "Check that its consumers are running. If they run in batches, set the queue's tag tern:max-wait-seconds.";
       case FALLS_BEHIND -> "Add consumers, or make them faster.";
-      case DEAD_LETTER_QUEUE_GONE -> "Create that queue again, or choose another one.";
+      case DEAD_LETTER_QUEUE_GONE ->
+          "Undelete that queue if it had messages, create it again, or choose another one.";
       case MOVE_FAILED -> "Start the redrive again, with a different destination if necessary.";
     };
   }

@@ -27,7 +27,7 @@ class ConsoleModesTest {
         .allMatch(action -> action.matches(reads));
     assertThat(ConsoleOperations.actions(ConsoleMode.READ_ONLY))
         .filteredOn(action -> !action.matches(reads))
-        .containsExactly("sqs:ReceiveMessage");
+        .containsExactlyInAnyOrder("sqs:ReceiveMessage", "sns:ReadArchive");
     assertThat(ConsoleOperations.named("ReceiveMessage")).isEmpty();
   }
 

@@ -49,10 +49,14 @@ public record DeletedQueue(QueueDefinition definition) {
     return QueueAttributes.number(definition.attributes(), ERASE_AT);
   }
 
-  /** Its definition after an undelete under that name. */
+  /** Its definition after an undelete under that name, which its policy then has too. */
   public QueueDefinition restored(String name, long wallMillis) {
     SortedMap<String, String> attributes = new TreeMap<>(definition.attributes());
     attributes.keySet().removeAll(Set.of(ERASE_AT, MESSAGES));
+    String account = ":" + definition.name().account() + ":";
+    attributes.computeIfPresent(
+        QueueAttributes.POLICY,
+        (_, policy) -> policy.replace(account + name() + '"', account + name + '"'));
     return definition.renamed(name, attributes, wallMillis);
   }
 }

@@ -8,6 +8,9 @@ public final class BacklogLimits {
   /** A larger cluster's partitions are asked in turn. */
   public static final int PARTITIONS_PER_ROUND = 64;
 
+  /** After deleted queues were erased to make room, the reports get so many rounds to show it. */
+  public static final int ROUNDS_PER_ERASURE = 5;
+
   /** For how many rounds a report, a node's headroom or a dead letter counts. */
   public static final int REMEMBERED_ROUNDS = 30;
 

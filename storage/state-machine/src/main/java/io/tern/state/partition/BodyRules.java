@@ -62,7 +62,8 @@ final class BodyRules {
     return isHeld || state.crossing().lowestBody(topic.topic()) <= number
         ? Rejections.of(
             ErrorCode.UNSUPPORTED_OPERATION,
-            "The message is still in a subscribed queue, or on its way to one. Delete it there first.")
+            "The message is still in a subscribed queue, or on its way to one. Delete it there first."
+                + " If that queue was deleted, erase it.")
         : Decision.done(List.of(new BodiesFreed(topic.topic(), number, number)));
   }
 

@@ -11,6 +11,7 @@ import io.tern.node.service.NodeContext;
 import io.tern.proto.console.ArchivedMessage;
 import io.tern.proto.console.SearchArchiveRequest;
 import io.tern.proto.console.SearchArchiveResult;
+import io.tern.proto.content.ContentAttribute;
 import io.tern.proto.content.MessageContent;
 import io.tern.proto.content.TopicMessage;
 import io.tern.proto.peer.ArchiveCall;
@@ -99,6 +100,8 @@ record ArchiveSearch(NodeContext node) implements LeaderComponent, LeaderTask {
         .setIdLow(message.getIdLow())
         .setBodyUtf8(message.getMessageBytes())
         .addAllAttributes(message.getAttributesList())
+        .addAttributes(
+            ContentAttribute.newBuilder().setName("Subject").setText(message.getSubject()))
         .build();
   }
 

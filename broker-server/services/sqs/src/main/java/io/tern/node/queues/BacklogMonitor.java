@@ -55,6 +55,11 @@ public final class BacklogMonitor implements LeaderComponent {
   private final RecentRounds<PartitionId, BacklogReport> reports = new RecentRounds<>();
   private final Set<PartitionId> asked = ConcurrentHashMap.newKeySet();
   private int turn;
+  private long shortRounds;
+
+  /** Doubles while erasing is not enough, so that few more are erased than is needed. */
+  private int erasedAtOnce = 1;
+
   private CompletableFuture<?> erasing = CompletableFuture.completedFuture(null);
   private volatile Throttles throttles = Throttles.NONE;
 
@@ -134,19 +139,21 @@ public final class BacklogMonitor implements LeaderComponent {
     throttles =
         new Throttles(
             reports.endRound(), account -> MaximumSize.bytesOfAccount(node.mirror(), account) > 0);
-    if (!throttles.isEmpty() && erasing.isDone()) {
+    shortRounds = throttles.isEmpty() ? 0 : shortRounds + 1;
+    if (shortRounds % BacklogLimits.ROUNDS_PER_ERASURE == 1 && erasing.isDone()) {
       node.router().term(PartitionId.CATALOGUE).ifPresent(this::eraseDeletedQueues);
     }
   }
 
   private void eraseDeletedQueues(LeaderTerm catalogue) {
+    erasedAtOnce = shortRounds == 1 ? 1 : erasedAtOnce;
     List<Command> erasures = new ArrayList<>();
     node.mirror()
         .stoppedQueues()
         .deleted()
         .filter(each -> throttles.needsRoomOf(each.definition().name().account()))
         .sorted(Comparator.comparingLong(DeletedQueue::messages).reversed())
-        .limit(ControlLimits.DUE_QUEUES)
+        .limit(erasedAtOnce)
         .forEach(each -> {
           LOG.warn(
               "erasing a deleted queue early, because space is short account={} queue={}",
@@ -154,6 +161,7 @@ public final class BacklogMonitor implements LeaderComponent {
               each.name());
           erasures.add(new ControlCommand.EraseQueue(each.definition().queue()));
         });
+    erasedAtOnce = Math.clamp(2L * erasures.size(), 1, ControlLimits.DUE_QUEUES);
     if (!erasures.isEmpty()) {
       erasing = catalogue.execute(erasures);
     }

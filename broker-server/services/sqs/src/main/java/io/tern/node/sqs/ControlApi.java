@@ -31,9 +31,12 @@ import io.tern.state.catalogue.DeletedQueue;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.limits.ControlLimits;
 import io.tern.state.limits.ErrorCode;
+import io.tern.state.limits.QueueAttributes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Pauses queues, and brings back or erases the deleted ones. */
@@ -137,7 +140,8 @@ record ControlApi(
           if (found.isEmpty()) {
             throw new TernException(
                 ErrorCode.QUEUE_DOES_NOT_EXIST,
-                "No such deleted queue is kept. A queue is kept for a day, and only if it had messages.");
+                "No such deleted queue is kept. A queue is kept for a day, and only if it had messages."
+                    + " It is erased earlier if its account is full or space is short.");
           }
           if (found.size() > 1) {
             throw Replies.invalid("Several deleted queues have this name. Give the ID of one.");
@@ -157,7 +161,10 @@ record ControlApi(
           if (!name.equals(kept.name())) {
             // Otherwise anybody could read the messages under a name that is theirs.
             authorizer.checkQueue(READ, caller, asItWas(kept));
-            authorizer.checkQueue(CREATE, caller, restored);
+            // As for any new queue, its own policy has no say in this.
+            SortedMap<String, String> attributes = new TreeMap<>(restored.attributes());
+            attributes.remove(QueueAttributes.POLICY);
+            authorizer.checkQueue(CREATE, caller, restored.with(attributes, restored.tags(), 0));
           }
           UndeleteQueueResult.Builder result =
               UndeleteQueueResult.newBuilder()
