@@ -3,6 +3,7 @@ package io.tern.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tern.commandline.Tern;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,10 @@ class SpaceReturnTest {
   private static void remove(Way way, TernCluster cluster, SqsClient sqs, String url) {
     switch (way) {
       case PURGE, PURGE_OF_NOTIFICATIONS -> sqs.purgeQueue(r -> r.queueUrl(url));
-      case DELETION -> sqs.deleteQueue(r -> r.queueUrl(url));
+      case DELETION -> {
+        sqs.deleteQueue(r -> r.queueUrl(url));
+        Tern.inProcess(cluster.grpcTargets().getFirst()).run("queue", "erase", "backlog").done();
+      }
       case EXPIRY -> {
         var retention = Map.of(QueueAttributeName.MESSAGE_RETENTION_PERIOD, "60");
         sqs.setQueueAttributes(r -> r.queueUrl(url).attributes(retention));

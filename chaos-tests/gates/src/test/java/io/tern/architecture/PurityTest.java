@@ -74,7 +74,7 @@ class PurityTest {
             List.of(
                 "io.tern.node.config.WallClock",
                 "io.tern.client.Ticker",
-                "io.tern.command.bench.Stopwatch"))
+                "io.tern.command.values.Stopwatch"))
         .check(shipped);
   }
 

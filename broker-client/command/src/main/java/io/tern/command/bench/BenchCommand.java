@@ -9,6 +9,7 @@ import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.CommandLimits;
 import io.tern.command.values.Seconds;
+import io.tern.command.values.Stopwatch;
 import io.tern.proto.sqs.CreateQueueRequest;
 import io.tern.proto.sqs.DeleteQueueRequest;
 import io.tern.support.CommandFailure;

@@ -7,6 +7,7 @@ import io.tern.client.ReceivedMessage;
 import io.tern.client.TernClient;
 import io.tern.client.TernClientException;
 import io.tern.command.values.CommandLimits;
+import io.tern.command.values.Stopwatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,11 +1,11 @@
 package io.tern.command.link;
 
 import io.grpc.StatusRuntimeException;
-import io.tern.command.bench.Stopwatch;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.Seconds;
+import io.tern.command.values.Stopwatch;
 import io.tern.proto.links.DescribeLinkRequest;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.LinkStatus;

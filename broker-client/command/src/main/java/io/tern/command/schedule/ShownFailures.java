@@ -1,10 +1,10 @@
 package io.tern.command.schedule;
 
-import io.tern.command.bench.Stopwatch;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Table;
 import io.tern.command.output.Value;
 import io.tern.command.values.Seconds;
+import io.tern.command.values.Stopwatch;
 import io.tern.definitions.setup.ResourcePages;
 import io.tern.definitions.setup.Setup;
 import io.tern.definitions.setup.ShortArns;

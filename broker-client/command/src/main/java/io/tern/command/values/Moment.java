@@ -12,7 +12,7 @@ public final class Moment implements CommandLine.ITypeConverter<Instant> {
     try {
       return text.contains(":")
           ? OffsetDateTime.parse(text).toInstant()
-          : Instant.ofEpochMilli(System.currentTimeMillis())
+          : Instant.ofEpochMilli(Stopwatch.millisSince(0))
               .minusSeconds(Seconds.parse(text).count());
     } catch (DateTimeException | IllegalArgumentException _) {
       throw new CommandLine.TypeConversionException(

@@ -5,6 +5,7 @@ import io.tern.disk.ServiceStorage;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.config.RandomIds;
 import io.tern.node.partition.Codec;
 import io.tern.node.partition.LeaderCall;
 import io.tern.node.partition.LeaderComponent;
@@ -25,7 +26,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,7 +66,7 @@ public final class AuditTrail implements Service, LeaderComponent {
     change
         .setMillis(node.clock().wallMillis())
         .setNode(node.config().nodeId())
-        .setId(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
+        .setId(RandomIds.next().hashCode() & Integer.MAX_VALUE);
     synchronized (this) {
       if (waiting.size() == ControlLimits.WAITING_AUDIT_EVENTS) {
         dropped++;

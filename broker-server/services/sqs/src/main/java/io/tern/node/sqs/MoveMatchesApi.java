@@ -6,6 +6,7 @@ import io.tern.node.api.QueueDirectory;
 import io.tern.node.api.Replies;
 import io.tern.node.api.RequestAuthorizer;
 import io.tern.node.catalogue.CatalogueMirror;
+import io.tern.node.config.RandomIds;
 import io.tern.proto.console.ListMovesRequest;
 import io.tern.proto.console.ListMovesResult;
 import io.tern.proto.console.MoveMatchesRequest;
@@ -21,7 +22,6 @@ import io.tern.state.limits.Limits;
 import io.tern.state.queue.MoveFilter;
 import io.tern.state.queue.MoveTask;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,7 @@ record MoveMatchesApi(
               .bringHome(
                   tasks.start(
                       queue,
-                      UUID.randomUUID().toString(),
+                      RandomIds.next().toString(),
                       target,
                       request.getPerSecond(),
                       filter(request, to)))

@@ -1,4 +1,4 @@
-package io.tern.command.bench;
+package io.tern.command.values;
 
 /** The one clock of the command. */
 public final class Stopwatch {
