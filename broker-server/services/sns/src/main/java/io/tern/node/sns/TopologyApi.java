@@ -21,6 +21,7 @@ import io.tern.state.catalogue.SubscriptionDefinition;
 import io.tern.state.catalogue.TopicDefinition;
 import io.tern.state.limits.Limits;
 import io.tern.state.limits.TopologyLimits;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** GetTopology: what {@link TopologyWalk} finds, with the figures of each place. */
@@ -162,7 +162,7 @@ record TopologyApi(
             .setNote(
                 Pauses.words(figures.getPause())
                     + "; a delivery expires after waiting for "
-                    + TimeUnit.MILLISECONDS.toDays(Limits.DELIVERY_RETENTION_MILLIS)
+                    + Duration.ofMillis(Limits.DELIVERY_RETENTION_MILLIS).toDays()
                     + " days");
       } else if (figures.getFailing()) {
         place.setSeverity(Severity.LOOK).setNote(figures.getLastFailure());
