@@ -55,7 +55,7 @@ test("a queue is paused, one customer is replayed, and a deletion is undone", as
   await open(`#/audit?resource=${name}&operation=delete`);
   await refreshedUntil(page.getByText("DeleteQueue").nth(1));
   await open(`#/audit?resource=${name}`);
-  for (const made of ["PauseQueue", "paused=true", "MoveMatches"]) await see(page, made);
+  for (const made of ["PauseQueue", "pause=indefinite", "MoveMatches"]) await see(page, made);
   await open("#/queues");
   await link(page, "Deleted queues").click();
   await choose(page, `${name}-dead`, "Erase");

@@ -51,8 +51,8 @@ final class Hints {
               "its rule .* no longer|payload was truncated|mapping's report",
               "Give --to to move those messages to a queue."),
           new Hint(
-              "queue .*",
-              "\\(NUMBER\\)",
+              "queue (move|delete)-messages",
+              "Unmatched argument",
               "Give the number that 'tern queue search' shows, not the message ID."),
           new Hint(
               "subscription create",

@@ -80,8 +80,11 @@ class FailingGatewayTest {
     double before = undeliverable("dead-device");
     node.answer(token -> token < 30 ? 404 : token < 40 ? 410 : 200);
     assertThat(node.delivered(broadcast())).isEqualTo(tokens(40, 100));
-    advance("1m");
-    eventually(() -> assertThat(enabled()).isEqualTo(60));
+    // So many refusals in a row can look like an outage. Those count again after an accepted call.
+    eventually(() -> {
+      var _ = pushAndWaitAMinute(99);
+      assertThat(enabled()).isEqualTo(60);
+    });
     assertThat(node.attempted(broadcast())).hasSize(60);
     assertThat(undeliverable("dead-device")).isEqualTo(before + 80);
     assertThat(metric(FAILING)).isZero();

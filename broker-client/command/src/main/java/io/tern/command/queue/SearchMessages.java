@@ -122,6 +122,7 @@ public final class SearchMessages implements Callable<Integer> {
         + total
         + ", found "
         + found
+        + (stopped && !blocked ? "; there may be more, so raise --max" : "")
         + (deniedQueues > 0 ? "; queues skipped for lack of permission: " + deniedQueues : "")
         + (blocked
             ? "; the search stopped at a long run of deleted messages, try it in the other"

@@ -81,7 +81,7 @@ record CallerView(
             .setOnlyForSubscriptions(row.facts().onlyForDeliveries())
             .setTakesDeadLetters(row.facts().takesDeadLetters());
     row.queue().activeParts().forEach(part -> figures.addPartitions(part.partition().number()));
-    Pauses.until(row.queue().pausedUntilMillis()).ifPresent(figures::setPause);
+    Pauses.until(row.facts().pausedUntilMillis()).ifPresent(figures::setPause);
     if (row.severity() != Severity.WELL) {
       figures.addAllReasons(reasons(row));
       if (reading.hasRedelivered() && !may("sqs:ReceiveMessage", row.queue())) {

@@ -145,7 +145,7 @@ final class CatalogueSummary {
         sender != null && !mirror.isDeadLetterQueue(queue.name()),
         sender == null ? "" : sender.text(),
         target == null || mirror.find(target).isPresent() ? "" : target.name(),
-        queue.pausedUntilMillis());
+        mirror.stoppedQueues().pausedUntilMillis(queue));
   }
 
   private boolean takesDeadLetters(QueueName queue) {

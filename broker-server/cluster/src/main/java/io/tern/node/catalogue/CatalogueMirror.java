@@ -297,7 +297,12 @@ public final class CatalogueMirror {
       case MembershipChange membership -> cluster.changed(membership);
       case Change.LogicAdvanced advanced -> cluster.advanced(advanced.level());
       case Change.DeletionForgotten _, Change.NumbersSkipped _ -> {}
-      case Change.ClockAdvanced clock -> wallMillis = clock.time().wallMillis();
+      case Change.ClockAdvanced clock -> {
+        wallMillis = clock.time().wallMillis();
+        if (stopped.clockAdvanced(clock.time())) {
+          queueChanges.incrementAndGet();
+        }
+      }
       case Change.OutboxAppended _, Change.InboxAdvanced _ -> {}
       case Change.PartitionChange _ -> {}
     }

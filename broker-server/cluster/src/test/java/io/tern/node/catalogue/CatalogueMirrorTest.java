@@ -13,6 +13,7 @@ import io.tern.state.QueueName;
 import io.tern.state.catalogue.CatalogueMachine;
 import io.tern.state.catalogue.QueueDefinition;
 import io.tern.state.catalogue.RedrivePolicy;
+import io.tern.state.limits.QueueAttributes;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -67,6 +68,32 @@ class CatalogueMirrorTest {
 
     assertThat(mirror.isDeadLetterQueue(DEAD)).isFalse();
     assertThat(mirror.queues()).isZero();
+  }
+
+  @Test
+  void anOutagePostponesTheEndThatAPauseShows() {
+    TreeMap<String, String> attributes = new TreeMap<>();
+    attributes.put(QueueAttributes.PAUSED_UNTIL, "1060000");
+    attributes.put(QueueAttributes.RESUME_AT, "60000");
+    QueueDefinition queue =
+        new QueueDefinition(
+            new QueueId(1),
+            DEAD,
+            1,
+            List.of(new PartitionId(1)),
+            attributes,
+            new TreeMap<>(),
+            0,
+            0);
+    apply(new Change.QueueDefined(queue));
+    apply(new Change.ClockAdvanced(new EntryTime(10_000, 1_010_003), 0));
+    assertThat(mirror.stoppedQueues().pausedUntilMillis(queue)).isEqualTo(1_060_000);
+    long before = mirror.queueChanges();
+
+    apply(new Change.ClockAdvanced(new EntryTime(10_000, 2_010_000), 0));
+
+    assertThat(mirror.stoppedQueues().pausedUntilMillis(queue)).isEqualTo(2_060_000);
+    assertThat(mirror.queueChanges()).isGreaterThan(before);
   }
 
   private void define(String queue, QueueName target) {

@@ -45,7 +45,7 @@ public record DeletedQueue(QueueDefinition definition) {
   }
 
   /** The catalogue's queue time, which stops while the cluster is down. */
-  long eraseAtMillis() {
+  public long eraseAtMillis() {
     return QueueAttributes.number(definition.attributes(), ERASE_AT);
   }
 

@@ -29,7 +29,6 @@ import io.tern.state.FeatureLevel;
 import io.tern.state.QueueName;
 import io.tern.state.catalogue.DeletedQueue;
 import io.tern.state.catalogue.QueueDefinition;
-import io.tern.state.limits.ControlLimits;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.QueueAttributes;
 import java.util.Comparator;
@@ -45,8 +44,15 @@ record ControlApi(
   private static final Needs UNDELETE = Needs.of(ConsoleGrpc.getUndeleteQueueMethod());
   private static final Needs ERASE = Needs.of(ConsoleGrpc.getEraseQueueMethod());
   private static final Needs READ = Needs.of(ConsoleGrpc.getBrowseMessagesMethod());
+
+  /** Without the rights for tags and a dead-letter queue, which the queue already has. */
   private static final Needs CREATE =
-      Needs.of(SqsProto.getDescriptor().getServices().getFirst().findMethodByName("CreateQueue"));
+      new Needs(
+          Needs.of(
+                  SqsProto.getDescriptor().getServices().getFirst().findMethodByName("CreateQueue"))
+              .rights()
+              .subList(0, 1),
+          /* isFree= */ false);
 
   void addTo(OperationHandlers table) {
     table.add("PauseQueue", PauseQueueRequest.class, this::pause);
@@ -119,7 +125,7 @@ record ControlApi(
         .setId(queue.definition().queue().number())
         .setMessages(seesCount ? queue.messages() : 0)
         .setDeletedMillis(queue.deletedMillis())
-        .setKeptUntilMillis(queue.deletedMillis() + ControlLimits.KEPT_MILLIS)
+        .setKeptUntilMillis(directory.mirror().stoppedQueues().keptUntilMillis(queue))
         .build();
   }
 
@@ -170,7 +176,8 @@ record ControlApi(
               UndeleteQueueResult.newBuilder()
                   .setQueueUrl(directory.url(caller, restored.name()))
                   .setQueue(shown(caller, kept));
-          Pauses.until(restored.pausedUntilMillis()).ifPresent(result::setPause);
+          Pauses.until(directory.mirror().stoppedQueues().pausedUntilMillis(restored))
+              .ifPresent(result::setPause);
           return run(caller, new ControlCommand.UndeleteQueue(restored.queue(), name))
               .thenApply(_ -> result.build());
         });
