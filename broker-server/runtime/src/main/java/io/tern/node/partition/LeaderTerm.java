@@ -142,7 +142,9 @@ public final class LeaderTerm implements TimedWork {
       // All: the outbox has its own limit, which its last command may have passed by a little.
       relay.begin(destination, machine.waiting(destination, 0, Integer.MAX_VALUE));
     }
-    nextWakeUpMillis = machine.nextWakeUpMillis();
+    long dueMillis = machine.nextWakeUpMillis();
+    // A first tick tells every node how far an outage has postponed what the catalogue waits for.
+    nextWakeUpMillis = partition.isCatalogue() && dueMillis != Long.MAX_VALUE ? 0 : dueMillis;
     leaderTasks.forEach(leaderTask -> leaderTask.begin(machine));
   }
 
