@@ -251,6 +251,11 @@
     summary: >-
       Partition {{ $labels.partition }} is near its maximum throughput, mostly because of {{ $labels.resource }}.
       Use batches, move a queue that Tern does not move by itself, or divide the traffic.
+- alert: TernAccountAtLimit
+  expr: max by (account) (tern_account_limit_ratio{NODES}) > 0.99
+  labels: {severity: warning}
+  annotations:
+    summary: The account {{ $labels.account }} has reached one of its limits.
 - alert: TernLinkLoop
   expr: max by (remote, link) (tern_link_looping{NODES}) > 0
   labels: {severity: warning}

@@ -7,6 +7,9 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -20,6 +23,7 @@ public final class CallSigner implements ClientInterceptor {
   private static final String CONTENT = "tern-content-sha256";
 
   private final RequestSigner signer;
+  private final Map<String, String> always;
 
   /**
    * @param sessionToken of temporary credentials; empty for others
@@ -32,7 +36,23 @@ public final class CallSigner implements ClientInterceptor {
    * @param region whose topics and streams the calls use; empty for the node's region
    */
   public CallSigner(String accessKey, String secretKey, String sessionToken, String region) {
-    this.signer = new RequestSigner(accessKey, secretKey, sessionToken, region);
+    this(new RequestSigner(accessKey, secretKey, sessionToken, region), Map.of());
+  }
+
+  private CallSigner(RequestSigner signer, Map<String, String> always) {
+    this.signer = signer;
+    this.always = always;
+  }
+
+  /**
+   * A signer whose calls act in another account, which needs the permission {@code
+   * tern:ActInAccount}. Nodes up to 0.4.0 ignore it, and act in the key's own account.
+   *
+   * @param account its ID or its name
+   */
+  public CallSigner inAccount(String account) {
+    return new CallSigner(
+        signer, Map.of("tern-account", URLEncoder.encode(account, StandardCharsets.UTF_8)));
   }
 
   @Override
@@ -67,7 +87,10 @@ public final class CallSigner implements ClientInterceptor {
    * @param content the digest of the message; empty for a stream
    */
   private void sign(String host, String method, String content, Metadata headers) {
-    Map<String, String> own = content.isEmpty() ? Map.of() : Map.of(CONTENT, content);
+    Map<String, String> own = new HashMap<>(always);
+    if (!content.isEmpty()) {
+      own.put(CONTENT, content);
+    }
     signer
         .sign("tern", host, "/" + method, own, new byte[0])
         .forEach((name, value) ->

@@ -24,6 +24,7 @@ import io.tern.command.cluster.ClusterStatus;
 import io.tern.command.cluster.DrainNode;
 import io.tern.command.cluster.EncryptionStatus;
 import io.tern.command.cluster.FinalizeUpgrade;
+import io.tern.command.cluster.ListAccounts;
 import io.tern.command.cluster.RemoveNode;
 import io.tern.command.cluster.ResumeCluster;
 import io.tern.command.cluster.RetireMasterKeys;
@@ -143,6 +144,7 @@ public final class TernCommands {
     all.add(LinkCommands.remote(console));
     all.add(LinkCommands.link(console));
     all.add(access());
+    all.add(account());
     all.add(user());
     all.add(key());
     all.add(encryption());
@@ -289,6 +291,13 @@ public final class TernCommands {
             Branch.Leaf.of("export", () -> new ExportAccess(console)),
             Branch.Leaf.of("check", () -> new CheckAccess(console)),
             Branch.Leaf.of("suggest", () -> new SuggestPolicy(console))));
+  }
+
+  private Branch account() {
+    return new Branch.Group(
+        "account",
+        "Shows the accounts of teams, and what they use.",
+        List.of(Branch.Leaf.of("list", () -> new ListAccounts(console))));
   }
 
   private Branch user() {

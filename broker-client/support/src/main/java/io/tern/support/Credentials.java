@@ -65,12 +65,17 @@ public record Credentials(String accessKey, String secretKey, String sessionToke
   /**
    * @param region empty for the node's. Only a signature can name another, so without a key the
    *     calls are signed with a placeholder, which an open cluster accepts.
+   * @param account empty for the key's own
    */
-  public List<ClientInterceptor> signers(String region) {
-    if (isThere()) {
-      return List.of(new CallSigner(accessKey, secretKey, sessionToken, region));
+  public List<ClientInterceptor> signers(String region, String account) {
+    if (!isThere() && region.isEmpty() && account.isEmpty()) {
+      return List.of();
     }
-    return region.isEmpty() ? List.of() : List.of(new CallSigner("anonymous", "none", "", region));
+    CallSigner signer =
+        isThere()
+            ? new CallSigner(accessKey, secretKey, sessionToken, region)
+            : new CallSigner("anonymous", "none", "", region);
+    return List.of(account.isEmpty() ? signer : signer.inAccount(account));
   }
 
   /** Has a client sign with them, if there are any. */

@@ -3,6 +3,7 @@ package io.tern.node;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.grpc.GrpcEndpoint;
 import io.tern.node.queues.QueueRouter;
+import io.tern.node.stats.AccountsApi;
 import io.tern.node.stats.ResourceApi;
 import io.tern.node.stats.StatsApi;
 import io.tern.proto.access.CheckAccessRequest;
@@ -21,6 +22,7 @@ final class NodeConsole {
     // Statistics of the queues and of the cluster.
     StatsApi figures = stats.figures(members.reach(), queues, apis, services.resourceTypes());
     figures.addTo(table);
+    new AccountsApi(figures, services.usage()).addTo(table);
 
     // Messages as they lie in a queue.
     apis.sqs()

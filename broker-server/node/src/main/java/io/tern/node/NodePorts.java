@@ -180,7 +180,7 @@ final class NodePorts {
     OperationHandlers table =
         new OperationHandlers(OperationTable.TERN)
             .and(apis.operations())
-            .guarded(apis.authorizer()::admit)
+            .guarded(apis.authorizer())
             .audited(apis.operations().auditedArns());
     ClusterOperations changes = apis.changes();
     table.add(

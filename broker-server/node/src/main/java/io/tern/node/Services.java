@@ -2,6 +2,8 @@ package io.tern.node;
 
 import com.google.protobuf.Message;
 import io.tern.disk.ServiceStorage;
+import io.tern.node.accounts.AccountUsage;
+import io.tern.node.accounts.CallsMachine;
 import io.tern.node.api.AuditLog;
 import io.tern.node.api.HttpRoute;
 import io.tern.node.api.OperationHandlers;
@@ -86,7 +88,8 @@ final class Services implements AutoCloseable {
           StreamMappings.STORAGE,
           TimerMachine.STORAGE,
           MetricMachine.STORAGE,
-          TrailMachine.STORAGE);
+          TrailMachine.STORAGE,
+          CallsMachine.STORAGE);
 
   private final SqsService sqs;
   private final SnsService sns;
@@ -94,6 +97,7 @@ final class Services implements AutoCloseable {
   private final Timers timers;
   private final Redrives redrives;
   private final AuditTrail trail;
+  private final AccountUsage usage;
   private final List<Service> all;
   private final List<ResourceType<?>> resourceTypes;
 
@@ -155,7 +159,10 @@ final class Services implements AutoCloseable {
     services.add(links);
     services.add(traces);
     trail = new AuditTrail(node);
-    services.add(trail);
+    usage =
+        new AccountUsage(
+            node, sqs.backlogs()::bytesByAccount, kinesis.streams().accounts()::bytesByAccount);
+    services.addAll(List.of(trail, usage));
     services.forEach(Services::requireListed);
     services.forEach(Services::requireFailureMetrics);
     for (Service.Factory factory : additional) {
@@ -231,6 +238,10 @@ final class Services implements AutoCloseable {
     return sqs;
   }
 
+  AccountUsage usage() {
+    return usage;
+  }
+
   Redrives redrives() {
     return redrives;
   }
@@ -302,10 +313,11 @@ final class Services implements AutoCloseable {
   OperationHandlers operations(RequestAuthorizer authorizer, Bytes clusterKey) {
     OperationHandlers handlers = new OperationHandlers(OperationTable.TERN);
     all.forEach(service -> handlers.and(service.operations(authorizer, clusterKey)));
+    authorizer.guests().recordIn(trail::add);
     lambda.sendWith(handlers);
     timers.sendWith(handlers, resourceTypes);
     return handlers
-        .guarded(authorizer::admit)
+        .guarded(authorizer)
         .audited(
             new AuditLog.Arns(authorizer::auditedArn, this::typeOf, this::auditFields, trail::add));
   }

@@ -313,6 +313,7 @@ public final class TernNode {
       services.stopping();
       ports.closeClients(stop.patienceMillis());
       LOG.info("closed the ports of clients node={}", config.nodeId());
+      var _ = services.usage().flush().join();
       readings.close();
       keeper.close();
       raft.close();

@@ -64,7 +64,7 @@ final class SimulatedKinesis {
     this.home = task -> node.after(0, task);
     StreamCommands commands = new StreamCommands(this::send);
     this.edits = new StreamEdits(mirror, node, directory, commands);
-    this.writer = new RecordWriter(directory, commands, edits, chunks);
+    this.writer = new RecordWriter(directory, commands, edits, chunks, _ -> {});
     this.internals = new StreamInternals(directory, commands, edits, home);
   }
 

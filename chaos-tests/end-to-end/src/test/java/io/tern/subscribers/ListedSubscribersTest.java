@@ -252,7 +252,7 @@ class ListedSubscribersTest {
             node.cluster
                 .node(0)
                 .metric(
-                    "sns_number_of_notifications_filtered_out_total{reason=\"invalid-message-body\""))
+                    "sns_number_of_notifications_filtered_out_total{account=\"000000000000\",reason=\"invalid-message-body\""))
         .isEqualTo(2);
     setSubscription(arns.get(1), "FilterPolicy", "{}");
     assertThat(node.delivered(broadcast())).containsExactly(0, 1);

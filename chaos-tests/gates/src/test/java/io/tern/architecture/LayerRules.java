@@ -26,6 +26,7 @@ final class LayerRules {
           "edge",
           "kubernetes",
           "stats",
+          "accounts",
           "audit",
           "webhooks",
           "cloudwatch",

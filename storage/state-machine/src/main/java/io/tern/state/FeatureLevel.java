@@ -111,7 +111,11 @@ public enum FeatureLevel {
       37,
       "2027-01-10",
       "Queues can be paused, back off and be undeleted, move tasks can have a filter, archived messages can be deleted,"
-          + " and the cluster keeps an audit trail.");
+          + " and the cluster keeps an audit trail."),
+  ACCOUNTS(
+      38,
+      "2027-01-10",
+      "Accounts have limits and usage counters, links can belong to any account, and remotes can assume a role.");
 
   /**
    * The level of the previous release. A leader raises a lower one before it does anything else, so

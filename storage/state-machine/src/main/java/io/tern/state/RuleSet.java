@@ -174,6 +174,11 @@ public record RuleSet(int level) {
     return has(FeatureLevel.QUEUE_CONTROLS);
   }
 
+  /** Whether an account's maximum number of resources has an effect. */
+  public boolean limitsResourcesOfAccounts() {
+    return has(FeatureLevel.ACCOUNTS);
+  }
+
   public boolean recordsQueueRegions() {
     return has(FeatureLevel.SAFE_DEFAULTS);
   }

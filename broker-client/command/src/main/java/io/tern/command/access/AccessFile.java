@@ -83,12 +83,26 @@ final class AccessFile {
         Fields.of(
             given,
             "account " + id,
-            Set.of("name", "maxBytes", "policies", "groups", "users", "roles"));
+            Set.of(
+                "name",
+                "callsPerSecond",
+                "bytesPerSecond",
+                "maxBytes",
+                "maxStreamBytes",
+                "maxResources",
+                "policies",
+                "groups",
+                "users",
+                "roles"));
     declared.addAccounts(
         Account.newBuilder()
             .setId(id)
             .setName(said.text("name"))
-            .setMaxBytes(said.number("maxBytes")));
+            .setCallsPerSecond(said.count("callsPerSecond"))
+            .setBytesPerSecond(said.number("bytesPerSecond"))
+            .setMaxBytes(said.number("maxBytes"))
+            .setMaxStreamBytes(said.number("maxStreamBytes"))
+            .setMaxResources(said.count("maxResources")));
     members(id, said);
   }
 
@@ -234,6 +248,8 @@ final class AccessFile {
                 INLINE,
                 "boundary",
                 "longestSeconds",
+                "callsPerSecond",
+                "bytesPerSecond",
                 "revokedBefore"));
     declared.addRoles(
         Role.newBuilder()
@@ -241,6 +257,8 @@ final class AccessFile {
             .setAccount(said.account(account))
             .setPath(said.text("path"))
             .setTrust(trust(name, said.value("trust")))
+            .setCallsPerSecond(said.count("callsPerSecond"))
+            .setBytesPerSecond(said.number("bytesPerSecond"))
             .addAllPolicies(said.texts("policies"))
             .setBoundary(said.text("boundary"))
             .putAllInlinePolicies(said.documents(INLINE))

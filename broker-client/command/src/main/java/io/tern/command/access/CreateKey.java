@@ -58,14 +58,17 @@ public final class CreateKey implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    AccessKey key =
-        AccessKey.newBuilder().setId(accessKey).setUser(user).setSecret(secret()).build();
+    AccessKey.Builder key =
+        AccessKey.newBuilder().setId(accessKey).setUser(user).setSecret(secret());
     return client.ask(
         console,
         session ->
             Changes.answer(
                 console,
-                Changes.declare(session, Declaration.newBuilder().addKeys(key), force.isGiven())));
+                Changes.declare(
+                    session,
+                    Declaration.newBuilder().addKeys(key.setAccount(session.otherAccount())),
+                    force.isGiven())));
   }
 
   private String secret() throws IOException {

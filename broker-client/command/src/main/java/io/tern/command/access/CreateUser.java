@@ -75,9 +75,10 @@ public final class CreateUser implements Callable<Integer> {
         .getDeclared()
         .getUsersList()
         .stream()
-        .filter(user -> user.getAccount().isEmpty() && user.getName().equals(name))
+        .filter(
+            user -> user.getAccount().equals(session.otherAccount()) && user.getName().equals(name))
         .findFirst()
         .map(User::toBuilder)
-        .orElseGet(() -> User.newBuilder().setName(name));
+        .orElseGet(() -> User.newBuilder().setAccount(session.otherAccount()).setName(name));
   }
 }

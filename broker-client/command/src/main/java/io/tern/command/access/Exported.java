@@ -39,7 +39,11 @@ final class Exported {
             account -> {
               Map<String, @Nullable Object> said = members(declared, account.getId());
               put(said, "name", account.getName());
+              put(said, "callsPerSecond", number(account.getCallsPerSecond()));
+              put(said, "bytesPerSecond", number(account.getBytesPerSecond()));
               put(said, "maxBytes", number(account.getMaxBytes()));
+              put(said, "maxStreamBytes", number(account.getMaxStreamBytes()));
+              put(said, "maxResources", number(account.getMaxResources()));
               return said;
             }));
     Map<String, @Nullable Object> file = new LinkedHashMap<>();
@@ -142,6 +146,8 @@ final class Exported {
     putInline(said, role.getInlinePoliciesMap());
     put(said, "boundary", role.getBoundary());
     put(said, "longestSeconds", number(role.getLongestSeconds()));
+    put(said, "callsPerSecond", number(role.getCallsPerSecond()));
+    put(said, "bytesPerSecond", number(role.getBytesPerSecond()));
     put(said, "revokedBefore", number(role.getRevokedBefore()));
     return said;
   }

@@ -38,7 +38,10 @@ public final class ListKeys implements Callable<Integer> {
                     .access()
                     .describeAccess(DescribeAccessRequest.getDefaultInstance())
                     .getDeclared()
-                    .getKeysList()));
+                    .getKeysList()
+                    .stream()
+                    .filter(each -> session.shows(each.getAccount()))
+                    .toList()));
   }
 
   private static Answer answer(List<AccessKey> keys) {

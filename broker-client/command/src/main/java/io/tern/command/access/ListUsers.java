@@ -37,7 +37,10 @@ public final class ListUsers implements Callable<Integer> {
                     .access()
                     .describeAccess(DescribeAccessRequest.getDefaultInstance())
                     .getDeclared()
-                    .getUsersList()));
+                    .getUsersList()
+                    .stream()
+                    .filter(each -> session.shows(each.getAccount()))
+                    .toList()));
   }
 
   private static Answer answer(List<User> users) {

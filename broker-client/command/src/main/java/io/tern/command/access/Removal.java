@@ -14,7 +14,12 @@ final class Removal {
   private Removal() {}
 
   static Answer of(Console console, Session session, AccessKind kind, String name, boolean force) {
-    AccessObject object = AccessObject.newBuilder().setKind(kind).setName(name).build();
+    AccessObject object =
+        AccessObject.newBuilder()
+            .setKind(kind)
+            .setAccount(session.otherAccount())
+            .setName(name)
+            .build();
     RemoveAccessResult result =
         session
             .access()

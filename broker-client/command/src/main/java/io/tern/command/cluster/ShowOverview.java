@@ -94,6 +94,7 @@ public final class ShowOverview implements Callable<Integer> {
             overview.getCareList().stream()
                 .filter(queue ->
                     problem.getKind() == Place.Kind.QUEUE
+                        && queue.getAccount().equals(problem.getAccount())
                         && queue.getName().equals(problem.getName()))
                 .flatMap(queue -> queue.getReasonsList().stream())
                 .filter(reason -> !reason.getGroup().isEmpty())
@@ -103,7 +104,7 @@ public final class ShowOverview implements Callable<Integer> {
         lines.addAll(
             List.of(
                 "",
-                Printable.cell(alert + problem.getName() + group),
+                Printable.cell(alert + name(problem) + group),
                 "  " + Printable.cell(problem.getAdvice())));
       }
     }
@@ -149,6 +150,16 @@ public final class ShowOverview implements Callable<Integer> {
                 + " received, "
                 + totals.getDeleted()
                 + " deleted"));
+    if (totals.getOtherAccounts() + totals.getOtherQueues() > 0) {
+      pairs.add(
+          List.of(
+              "other accounts",
+              "%d, not counted above: queues %d, messages %d; see tern account list"
+                  .formatted(
+                      totals.getOtherAccounts(),
+                      totals.getOtherQueues(),
+                      totals.getOtherMessages())));
+    }
     for (RunningMove move : overview.getMovesList()) {
       pairs.add(
           List.of("redrive", move.getQueue() + ": " + move.getMoved() + " of " + move.getToMove()));
@@ -156,9 +167,16 @@ public final class ShowOverview implements Callable<Integer> {
     return pairs;
   }
 
+  /** A queue of another account comes with the option that reaches it. */
+  private static String name(Place problem) {
+    String account =
+        problem.getAccountName().isEmpty() ? problem.getAccount() : problem.getAccountName();
+    return problem.getName() + (account.isEmpty() ? "" : " (--account " + account + ")");
+  }
+
   private static List<String> row(Place problem) {
     return List.of(
-        problem.getName(),
+        name(problem),
         state(problem.getSeverity()),
         problem.hasCount() ? Long.toString(problem.getCount()) : "-",
         problem.getNote());
@@ -168,6 +186,7 @@ public final class ShowOverview implements Callable<Integer> {
     return Value.fields()
         .with("kind", problem.getKind().name().toLowerCase(Locale.ROOT))
         .with("name", problem.getName())
+        .withIf(!problem.getAccount().isEmpty(), "account", problem.getAccount())
         .withIf(!problem.getArn().isEmpty(), "arn", problem.getArn())
         .with("severity", word(problem.getSeverity()))
         .withIf(!problem.getAlert().isEmpty(), "alert", problem.getAlert())
@@ -201,6 +220,13 @@ public final class ShowOverview implements Callable<Integer> {
             .with("sent", totals.getSent())
             .with("received", totals.getReceived())
             .with("deleted", totals.getDeleted());
+    if (totals.getOtherAccounts() + totals.getOtherQueues() > 0) {
+      ofAccount =
+          ofAccount
+              .with("otherAccounts", totals.getOtherAccounts())
+              .with("otherQueues", totals.getOtherQueues())
+              .with("otherMessages", totals.getOtherMessages());
+    }
     return totals.getNodes() == 0
         ? ofAccount
         : ofAccount
@@ -225,6 +251,7 @@ public final class ShowOverview implements Callable<Integer> {
     Value.Fields fields =
         Value.fields()
             .with("name", queue.getName())
+            .withIf(!queue.getAccount().isEmpty(), "account", queue.getAccount())
             .with("severity", word(queue.getSeverity()))
             .with(
                 "reasons",
@@ -255,7 +282,7 @@ public final class ShowOverview implements Callable<Integer> {
   }
 
   /** The console's words. JSON keeps those of the API. */
-  private static String state(Severity severity) {
+  static String state(Severity severity) {
     return switch (severity) {
       case WELL -> "healthy";
       case LOOK, UNRECOGNIZED -> "warning";
@@ -263,7 +290,7 @@ public final class ShowOverview implements Callable<Integer> {
     };
   }
 
-  private static String word(Severity severity) {
+  static String word(Severity severity) {
     return severity.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -11,6 +11,7 @@ import io.tern.command.values.NamePrefix;
 import io.tern.proto.console.ListQueueFiguresRequest;
 import io.tern.proto.sqs.GetQueueAttributesRequest;
 import io.tern.proto.sqs.GetQueueAttributesResult;
+import io.tern.support.rpc.OtherAccounts;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
@@ -60,11 +61,16 @@ public final class ListQueues implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     int most = limit.checked();
-    if (sort != null) {
-      ListQueueFiguresRequest.Sort order = SortedQueues.order(sort);
-      return client.ask(console, session -> SortedQueues.list(session, order, prefix.text(), most));
-    }
-    return client.ask(console, session -> list(session, most));
+    ListQueueFiguresRequest.Sort order = sort == null ? null : SortedQueues.order(sort);
+    return client.ask(
+        console,
+        session -> {
+          Answer answer =
+              order == null
+                  ? list(session, most)
+                  : SortedQueues.list(session, order, prefix.text(), most);
+          return OtherAccounts.note(session).map(answer::andLine).orElse(answer);
+        });
   }
 
   private Answer list(Session session, int most) {

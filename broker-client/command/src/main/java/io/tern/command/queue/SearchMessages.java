@@ -13,11 +13,13 @@ import io.tern.proto.console.BrowsedMessage;
 import io.tern.proto.messaging.PeekedMessage;
 import io.tern.support.CommandFailure;
 import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.OtherAccounts;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.Session;
 import io.tern.support.rpc.TopicNames;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
@@ -89,6 +91,7 @@ public final class SearchMessages implements Callable<Integer> {
           isPrefix()
               ? QueueNames.urls(session, name.substring(0, name.length() - 1), Integer.MAX_VALUE)
               : List.of(QueueNames.url(session, name));
+      Optional<String> others = isPrefix() ? OtherAccounts.note(session) : Optional.empty();
       ItemStream items =
           ItemStream.begin(
               client.output(), console.out(), Value.fields().with("queue", name), "messages");
@@ -105,8 +108,10 @@ public final class SearchMessages implements Callable<Integer> {
                 .with("found", found)
                 .with("lookedAt", lookedAt)
                 .with("total", total)
-                .with("complete", complete));
+                .with("complete", complete)
+                .withIf(others.isPresent(), "leftOut", others.orElse("")));
       }
+      others.ifPresent(note -> console.err().println("tern: " + note));
       return 0;
     });
   }

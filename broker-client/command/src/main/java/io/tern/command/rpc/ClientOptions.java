@@ -84,6 +84,22 @@ public final class ClientOptions {
               + " Defaults to the node's region. Without it, the queues of all regions are visible.")
   private String region = "";
 
+  @CommandLine.Option(
+      names = "--account",
+      paramLabel = "ACCOUNT",
+      order = 106,
+      description =
+          "Acts in the account with this ID or name, instead of your own. That needs the"
+              + " permission tern:ActInAccount, and is audited.")
+  private @Nullable String account;
+
+  /** Refuses {@code --account} for a command that would ignore it. */
+  public void refuseAccount(String reason) {
+    if (account != null) {
+      throw CommandFailure.usage("this command does not take --account, because " + reason);
+    }
+  }
+
   /** TLS or plain text, for all connections of this command. */
   public ChannelCredentials transport() {
     if (authorities.isBlank()) {
@@ -138,10 +154,20 @@ public final class ClientOptions {
     if (!region.matches("[\\w-]{0,64}")) {
       throw CommandFailure.usage("--in-region must be a name such as eu-west-1");
     }
+    if (account != null && account.isBlank()) {
+      throw CommandFailure.usage("--account is empty; give an account's ID or name");
+    }
     ChannelCredentials transport = transport();
     Credentials key = credentials();
     try (Session session =
-        Session.open(endpoints, transport, key.signers(region), timeout.count())) {
+        Session.open(
+            endpoints,
+            transport,
+            key.signers(region, account == null ? "" : account),
+            timeout.count())) {
+      if (account != null) {
+        session.confirmAccount();
+      }
       return conversation.hold(session);
     } catch (StatusRuntimeException refusal) {
       throw explained(Failures.of(refusal), key);

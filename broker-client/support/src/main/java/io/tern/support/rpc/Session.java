@@ -17,12 +17,15 @@ import io.tern.proto.firehose.FirehoseGrpc;
 import io.tern.proto.kinesis.KinesisGrpc;
 import io.tern.proto.lambda.LambdaGrpc;
 import io.tern.proto.links.LinksGrpc;
+import io.tern.proto.messaging.GetAccountRequest;
+import io.tern.proto.messaging.GetAccountResult;
 import io.tern.proto.messaging.MessagingGrpc;
 import io.tern.proto.scheduler.SchedulerGrpc;
 import io.tern.proto.sns.SnsGrpc;
 import io.tern.proto.sqs.SqsGrpc;
 import io.tern.proto.trace.TraceGrpc;
 import io.tern.proto.webhooks.WebhooksGrpc;
+import io.tern.support.CommandFailure;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
@@ -44,6 +47,7 @@ public final class Session implements AutoCloseable {
   private final List<ClientInterceptor> signers;
   private final int timeoutSeconds;
   private Channel forSecrets;
+  private String otherAccount = "";
 
   private Session(
       Channel channel,
@@ -73,6 +77,28 @@ public final class Session implements AutoCloseable {
   public static Session inProcess(Channel node) {
     return new Session(
         node, () -> {}, InsecureChannelCredentials.create(), List.of(), IN_PROCESS_SECONDS);
+  }
+
+  /**
+   * Has the node confirm the account that the signers name. An older node would ignore the name,
+   * and change the caller's own resources instead.
+   */
+  public void confirmAccount() {
+    GetAccountResult account = messaging().getAccount(GetAccountRequest.getDefaultInstance());
+    if (!account.hasGuest()) {
+      throw CommandFailure.refused("this node is too old for --account; upgrade it first");
+    }
+    otherAccount = account.getGuest() ? account.getAccount() : "";
+  }
+
+  /** The ID of the account that the command acts in; empty if that is the caller's own. */
+  public String otherAccount() {
+    return otherAccount;
+  }
+
+  /** Whether a list that spans all accounts shows this one: always, unless another was chosen. */
+  public boolean shows(String account) {
+    return otherAccount.isEmpty() || otherAccount.equals(account);
   }
 
   /** Warns there from now on when a secret crosses the network unencrypted. */

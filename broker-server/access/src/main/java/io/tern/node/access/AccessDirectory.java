@@ -163,6 +163,28 @@ public final class AccessDirectory {
     };
   }
 
+  String ownAccount() {
+    return roots.account();
+  }
+
+  PolicyHolder.Rate rateOf(String account) {
+    return now().rateOf(account);
+  }
+
+  /** The IDs of the accounts with that ID or name. A removed account counts while it has queues. */
+  List<String> accounts(String idOrName) {
+    boolean isId =
+        idOrName.equals(ownAccount())
+            || mirror.resource(AccessNames.global(ResourceKind.ACCOUNT, idOrName)).isPresent()
+            || mirror.queuesOf(idOrName) > 0;
+    return isId
+        ? List.of(idOrName)
+        : DeclaredAccount.all(mirror)
+            .filter(account -> account.name().equals(idOrName))
+            .map(DeclaredAccount::id)
+            .toList();
+  }
+
   /** The users and roles of an account. */
   Stream<PolicyHolder> holders(String account) {
     return Stream.of(ResourceKind.USER, ResourceKind.ROLE)

@@ -21,6 +21,7 @@ public final class AccessNames {
   public static final String CALLS = "callsPerSecond";
   public static final String BYTES = "bytesPerSecond";
   public static final String MAX_BYTES = "maxBytes";
+  public static final String MAX_STREAM_BYTES = "maxStreamBytes";
   public static final String ACCOUNT = "account";
   public static final String USER = "user";
   public static final String SECRET = "secret";
@@ -95,6 +96,11 @@ public final class AccessNames {
       }
     });
     return found;
+  }
+
+  /** The value of a numeric attribute; 0 if it is absent. */
+  public static long number(Map<String, String> attributes, String name) {
+    return Long.parseLong(attributes.getOrDefault(name, "0"));
   }
 
   /** The names in an attribute. */

@@ -2,6 +2,7 @@ package io.tern.node.access;
 
 import static io.tern.node.access.AccessNames.global;
 import static io.tern.node.access.AccessNames.list;
+import static io.tern.node.access.AccessNames.number;
 
 import io.tern.node.access.PolicyHolder.Rate;
 import io.tern.node.catalogue.ResourceMirror;
@@ -39,6 +40,7 @@ final class AccessSnapshot {
   private final long changes;
   private final @Nullable AccessMode mode;
   private final Map<String, KnownKey> keys = new ConcurrentHashMap<>();
+  private final Map<String, Rate> rates = new ConcurrentHashMap<>();
   private final Map<ResourceKey, PolicyHolder> holders = new ConcurrentHashMap<>();
   private final Map<ResourceKey, PolicyDocument> policies = new ConcurrentHashMap<>();
   private final Map<ResourceKey, List<PolicyDocument>> inlinePolicies = new ConcurrentHashMap<>();
@@ -150,6 +152,17 @@ final class AccessSnapshot {
         number(said, AccessNames.REVOKED));
   }
 
+  /** The limits that all callers of an account share. */
+  Rate rateOf(String account) {
+    return rates.computeIfAbsent(
+        account,
+        _ ->
+            resources
+                .apply(global(ResourceKind.ACCOUNT, account))
+                .map(declared -> rate(declared.attributes()))
+                .orElse(Rate.NONE));
+  }
+
   private static Rate rate(Map<String, String> said) {
     return new Rate(number(said, AccessNames.CALLS), number(said, AccessNames.BYTES));
   }
@@ -164,10 +177,6 @@ final class AccessSnapshot {
     return service.isEmpty()
         ? new Principal.User(key.account(), path, key.name(), id)
         : new Principal.Service(service);
-  }
-
-  private static long number(Map<String, String> said, String name) {
-    return Long.parseLong(said.getOrDefault(name, "0"));
   }
 
   /** One that is not there, or cannot be read, forbids everything. */

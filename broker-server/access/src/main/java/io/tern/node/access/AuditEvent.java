@@ -116,7 +116,7 @@ public interface AuditEvent {
   }
 
   private static Map<String, Object> identity(Identity who) {
-    Map<String, Object> identity = identity(who.principal(), who.account(), who.accessKey());
+    Map<String, Object> identity = identity(who.principal(), who.homeAccount(), who.accessKey());
     SessionClaims claims = who.proof().claims();
     if (claims != null && who.principal() instanceof Principal.Session session) {
       Map<String, Object> context = new LinkedHashMap<>();

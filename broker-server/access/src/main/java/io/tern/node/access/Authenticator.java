@@ -95,6 +95,10 @@ public final class Authenticator {
         });
   }
 
+  public AccountChoice accounts() {
+    return new AccountChoice(directory, lookups);
+  }
+
   /** Repeats a check of credentials that has failed only because the node was behind. */
   <T> CompletableFuture<T> whenCurrent(Supplier<T> check, Executor home) {
     return lookups.check(check, home);

@@ -9,6 +9,7 @@ import io.tern.protocols.policy.Policies;
 import io.tern.protocols.policy.Principal;
 import io.tern.protocols.policy.Question;
 import io.tern.protocols.policy.Verdict;
+import io.tern.state.Arn;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,8 @@ import java.util.function.IntSupplier;
 public final class Authorizer {
   /** Calls that AWS refuses to an unsigned caller without naming a queue. */
   private static final Set<String> WITHOUT_QUEUE = Set.of("sqs:ListQueues", "sqs:CreateQueue");
+
+  public static final String ACT_IN_ACCOUNT = "tern:ActInAccount";
 
   private final AccessDirectory directory;
   private final DenialLog notes;
@@ -84,11 +87,13 @@ public final class Authorizer {
     if (mode == AccessMode.CLOSED) {
       KeySessions.checkAction(who, accessRequest.action());
     }
-    if (grants.has(who, accessRequest)) {
+    if (isAsGuest(who, accessRequest)) {
+      checkGuest(who);
+    } else if (grants.has(who, accessRequest)) {
       return;
     }
     Answer answer = ask(who, accessRequest);
-    if (answer.verdict().isAllowed() && answer.holdsAlways()) {
+    if (answer.verdict().isAllowed() && answer.holdsAlways() && !isAsGuest(who, accessRequest)) {
       grants.keep(who, accessRequest);
     }
     if (answer.verdict().isAllowed()
@@ -103,27 +108,64 @@ public final class Authorizer {
     }
   }
 
+  /**
+   * Checks that a caller may act in the account that it has chosen, if that is not its own.
+   *
+   * @throws TernException if it may not
+   */
+  public void checkGuest(Identity caller) {
+    if (caller.isGuest()) {
+      check(caller, actingIn(caller.account()));
+    }
+  }
+
+  /**
+   * What a caller needs in order to act in that account. Only the cluster's account can grant it.
+   */
+  AccessRequest actingIn(String account) {
+    return AccessRequest.of(ACT_IN_ACCOUNT, Arn.ofAccount(account), directory.ownAccount());
+  }
+
+  /** The cluster's own actions are always judged by who the caller really is. */
+  private static boolean isAsGuest(Identity who, AccessRequest accessRequest) {
+    return who.isGuest() && !accessRequest.action().startsWith("tern:");
+  }
+
   /** Whether a closed cluster would let him pass, whatever the mode is. */
   public boolean wouldAllow(Identity caller, AccessRequest accessRequest) {
     try {
-      return ask(proven(caller), accessRequest).verdict().isAllowed();
+      Identity who = proven(caller);
+      return (!isAsGuest(who, accessRequest) || wouldAllow(who, actingIn(who.account())))
+          && ask(who, accessRequest).verdict().isAllowed();
     } catch (TernException unproven) {
       return false;
     }
   }
 
   /**
-   * Counts a call against the limits of its key and user.
+   * Counts a call against the limits of its key, its user or role, and its account.
    *
    * @throws TernException that SDKs take for a reason to come back later
    */
   public void count(Identity caller, String action, Message request) {
     KnownKey key =
         directory.mode() == AccessMode.CLOSED ? proven(caller).proof().countedKey() : null;
-    if (key != null && !rateLimiter.take(key, request)) {
-      throw new TernException(
-          isOfQueues(action) ? ErrorCode.REQUEST_THROTTLED : ErrorCode.THROTTLING);
+    if (key == null) {
+      return;
     }
+    String account = key.holder().account();
+    boolean isWithinOwnLimits = rateLimiter.take(key, request);
+    if (!isWithinOwnLimits
+        || !rateLimiter.takeOfAccount(account, directory.rateOf(account), request)) {
+      throw new RateExceeded(
+          isOfQueues(action) ? ErrorCode.REQUEST_THROTTLED : ErrorCode.THROTTLING,
+          /* isOfAccount= */ isWithinOwnLimits,
+          rateLimiter.isFlood(key, request));
+    }
+  }
+
+  public WallClock clock() {
+    return clock;
   }
 
   private Identity proven(Identity caller) {
@@ -183,7 +225,12 @@ public final class Authorizer {
             ? accessRequest
             : AccessRequest.of(
                 accessRequest.action(), accessRequest.resource(), accessRequest.owner());
-    return ask(who.principal(), who.proof(), asked, who.origin(), who.region());
+    // A guest's own policies decide, as if it were a member of the account.
+    String owner =
+        isAsGuest(who, asked) && asked.owner().equals(who.account())
+            ? who.homeAccount()
+            : asked.owner();
+    return ask(who.principal(), who.proof(), asked, owner, who.origin(), who.region());
   }
 
   /** What the policies say of somebody's wish, whatever the mode is. */
@@ -191,6 +238,16 @@ public final class Authorizer {
       Principal principal,
       Identity.Proof proof,
       AccessRequest accessRequest,
+      Origin origin,
+      String region) {
+    return ask(principal, proof, accessRequest, accessRequest.owner(), origin, region);
+  }
+
+  private Answer ask(
+      Principal principal,
+      Identity.Proof proof,
+      AccessRequest accessRequest,
+      String owner,
       Origin origin,
       String region) {
     ConditionContext facts =
@@ -201,7 +258,7 @@ public final class Authorizer {
             principal,
             accessRequest.action(),
             accessRequest.resource(),
-            accessRequest.owner(),
+            owner,
             key -> {
               isLookedAt.setPlain(true);
               return facts.apply(key);

@@ -150,12 +150,16 @@ public final class ConnectorPolicies {
       reportOrphan(connector, grant);
       holder = directory.holder(grant.getAuthorArn(), connector.account()).orElse(null);
     }
-    return refusal(
-        connector,
-        holder != null && author instanceof Principal.User ? holder.principal() : author,
-        holder,
-        request,
-        true);
+    Principal principal =
+        holder != null && author instanceof Principal.User ? holder.principal() : author;
+    if (!author.account().equals(connector.account())) {
+      AccessRequest acting = authorizer.actingIn(connector.account()).with(OF_THE_REQUEST);
+      Authorizer.Answer answer = ask(connector, principal, holder, acting);
+      if (answer.verdict().isForbidden()) {
+        return denial(answer);
+      }
+    }
+    return refusal(connector, principal, holder, request, true);
   }
 
   /** Whether {@link #ofAuthor} refuses everything, because the author has been deleted. */
@@ -246,6 +250,22 @@ public final class ConnectorPolicies {
       @Nullable PolicyHolder holder,
       AccessRequest request,
       boolean isImplied) {
+    Authorizer.Answer answer = ask(connector, principal, holder, request);
+    Verdict verdict = answer.verdict();
+    boolean isOwn = connector.account().equals(request.owner());
+    return verdict.isAllowed() || (isImplied && isOwn && !verdict.isForbidden())
+        ? Optional.empty()
+        : denial(answer);
+  }
+
+  private static Optional<String> denial(Authorizer.Answer answer) {
+    return Optional.of(
+        "Access is denied: "
+            + answer.verdict().refusal(answer.question(), answer.question().action()));
+  }
+
+  private Authorizer.Answer ask(
+      Arn connector, Principal principal, @Nullable PolicyHolder holder, AccessRequest request) {
     PolicyHolder policies =
         holder != null
             ? holder
@@ -259,13 +279,7 @@ public final class ConnectorPolicies {
                 0);
     Identity.Proof proof =
         new Identity.Proof(new KnownKey("", "", policies), null, "", null, Map.of(), -1);
-    Authorizer.Answer answer =
-        authorizer.ask(principal, proof, request, INSIDE, connector.region());
-    Verdict verdict = answer.verdict();
-    boolean isOwn = connector.account().equals(request.owner());
-    return verdict.isAllowed() || (isImplied && isOwn && !verdict.isForbidden())
-        ? Optional.empty()
-        : Optional.of("Access is denied: " + verdict.refusal(answer.question(), request.action()));
+    return authorizer.ask(principal, proof, request, INSIDE, connector.region());
   }
 
   /** The policies of resources can name an author that has been deleted. */

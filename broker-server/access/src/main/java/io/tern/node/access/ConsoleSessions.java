@@ -154,4 +154,8 @@ public final class ConsoleSessions {
     SigningKey key = new SigningKey(("console " + secret).getBytes(UTF_8));
     return HexFormat.of().formatHex(key.sign(endsSeconds + version));
   }
+
+  public AccountChoice accounts() {
+    return authenticator.accounts();
+  }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Identity {
   private final String senderId;
   private final String account;
+  private final String homeAccount;
   private final String region;
   private final boolean namesRegion;
   private final String accessKey;
@@ -112,6 +113,7 @@ public final class Identity {
     this.namesRegion = namesRegion;
     this.senderId = senderId;
     this.account = account;
+    this.homeAccount = account;
     this.region = region;
     this.accessKey = accessKey;
     this.origin = origin;
@@ -122,6 +124,34 @@ public final class Identity {
             ? proven
             : accessKey.isEmpty() ? new Principal.Anonymous() : new Principal.Root(account);
     this.again = again;
+  }
+
+  private Identity(Identity home, String account) {
+    this.namesRegion = home.namesRegion;
+    this.senderId = home.senderId;
+    this.account = account;
+    this.homeAccount = home.homeAccount;
+    this.region = home.region;
+    this.accessKey = home.accessKey;
+    this.origin = home.origin;
+    this.proof = home.proof;
+    this.principal = home.principal;
+    this.again = () -> home.again.get().actingIn(account);
+  }
+
+  /** The same caller at work in that account. The {@link Authorizer} decides whether it may. */
+  public Identity actingIn(String other) {
+    return other.equals(account) ? this : new Identity(this, other);
+  }
+
+  /** Whether the caller acts in another account than that of its credentials. */
+  public boolean isGuest() {
+    return !account.equals(homeAccount);
+  }
+
+  /** The account of the caller's credentials. */
+  public String homeAccount() {
+    return homeAccount;
   }
 
   /** What receivers see as the sender of a message. */

@@ -10,17 +10,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
- * Keeps users and keys to what they may call for in a second. Each node gives out its share, since
- * a user's requests come to all of them.
+ * Keeps keys, users, roles and accounts to what they may call for in a second. Each node gives out
+ * its share, since a user's requests come to all of them.
  */
 final class RateLimiter {
   /** What was not used is there for a while longer. */
   private static final double BURST_SECONDS = 2;
 
+  /** The refusals that one node answers at once for an account. */
+  private static final Rate REFUSALS =
+      new Rate(AccessLimits.REFUSALS_PER_SECOND, AccessLimits.REFUSED_BYTES_PER_SECOND);
+
   private final WallClock clock;
   private final IntSupplier nodes;
 
-  /** By user and by key; only those who have a limit are here. */
+  /** Only callers that have a limit are here. */
   private final Map<String, Bucket> buckets = BoundedMaps.of(AccessLimits.ACCESS_OBJECTS);
 
   /**
@@ -34,20 +38,34 @@ final class RateLimiter {
   /** Counts a request; false when it is one too many. */
   boolean take(KnownKey key, Message request) {
     PolicyHolder holder = key.holder();
-    // The key first: one that calls for too much takes nothing from its user's others.
+    // The narrowest first: a key that calls for too much takes nothing from its user's other keys.
     return (!key.rate().isLimited() || take(key.id(), key.rate(), request))
         && (!holder.rate().isLimited()
             || take(holder.account() + " " + holder.principal().userId(), holder.rate(), request));
   }
 
+  /** The same for the limits that all callers of an account share. */
+  boolean takeOfAccount(String account, Rate rate, Message request) {
+    return !rate.isLimited() || take("account " + account, rate, request);
+  }
+
+  /** Counts a refusal; true if the key's account has had too many of them. */
+  boolean isFlood(KnownKey key, Message request) {
+    return !take("refused " + key.holder().account(), REFUSALS, request, 1);
+  }
+
   private boolean take(String who, Rate rate, Message request) {
+    return take(who, rate, request, Math.max(1, nodes.getAsInt()));
+  }
+
+  private boolean take(String who, Rate rate, Message request, int shares) {
     return buckets
         .computeIfAbsent(who, _ -> new Bucket())
         .take(
             rate,
             rate.bytes() == 0 ? 0 : request.getSerializedSize(),
             clock.monotonicNanos(),
-            Math.max(1, nodes.getAsInt()));
+            shares);
   }
 
   /** What one user has left, in seconds of each limit. */

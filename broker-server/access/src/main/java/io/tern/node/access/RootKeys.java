@@ -109,4 +109,9 @@ public final class RootKeys {
     }
     return secret;
   }
+
+  /** The cluster's own account. */
+  String account() {
+    return account;
+  }
 }

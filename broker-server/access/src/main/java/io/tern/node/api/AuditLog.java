@@ -97,6 +97,9 @@ public final class AuditLog {
     }
     StringBuilder line = new StringBuilder(role == null ? CALL : CALL_FOR_ROLE);
     Map<String, String> fields = new LinkedHashMap<>(IamAuditFields.of(call, request, response));
+    if (caller.identity().isGuest()) {
+      fields.put("inAccount", caller.account());
+    }
     arns.fields().apply(request).forEach((name, value) -> fields.put(name, word(value)));
     fields.forEach((name, value) -> {
       line.append(' ').append(name).append("={}");
@@ -128,6 +131,20 @@ public final class AuditLog {
         inLine(caller.senderId()),
         detail(
             caller, eventName(change, key), Map.of("account", key.account(), "name", key.name())));
+  }
+
+  /** See {@link GuestAudit}. */
+  static void actedAsGuest(Caller caller, AuditedChange.Builder event) {
+    LOG.info(
+        "operation={} target={} caller={} {}",
+        event.getOperation(),
+        word(event.getResource()),
+        inLine(caller.senderId()),
+        event.getDetails(),
+        detail(
+            caller,
+            event.getOperation(),
+            Map.of("target", event.getResource(), "details", event.getDetails())));
   }
 
   /** A node has become a member, and so receives all definitions, keys and messages. */

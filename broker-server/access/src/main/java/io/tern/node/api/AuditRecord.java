@@ -121,13 +121,20 @@ record AuditRecord(
   }
 
   private AuditedChange.Builder change(String resource, Stream<String> details) {
+    return change(caller, call.operation(), resource, details);
+  }
+
+  static AuditedChange.Builder change(
+      Caller caller, String operation, String resource, Stream<String> details) {
+    Stream<String> account =
+        caller.identity().isGuest() ? Stream.of("account=" + caller.account()) : Stream.of();
     return AuditedChange.newBuilder()
-        .setOperation(call.operation())
+        .setOperation(operation)
         .setResource(cut(resource))
         .setUser(cut(caller.identity().principal().arn()))
         .setAccessKey(cut(caller.identity().accessKey()))
         .setAddress(cut(caller.identity().origin().address()))
-        .setDetails(cut(details.collect(Collectors.joining(" "))));
+        .setDetails(cut(Stream.concat(account, details).collect(Collectors.joining(" "))));
   }
 
   private static String cut(String text) {

@@ -66,6 +66,11 @@ public record Caller(
         : new Caller(identity, baseUrl, traceHeader, other, userAgentAcceptsHtml, home, gone);
   }
 
+  Caller actingIn(String account) {
+    return new Caller(
+        identity.actingIn(account), baseUrl, traceHeader, trace, userAgentAcceptsHtml, home, gone);
+  }
+
   /** The same caller, whose request goes on elsewhere. */
   Caller at(Executor other) {
     return new Caller(identity, baseUrl, traceHeader, trace, userAgentAcceptsHtml, other, gone);

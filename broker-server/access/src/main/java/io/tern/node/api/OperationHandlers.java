@@ -90,6 +90,9 @@ public final class OperationHandlers {
   @FunctionalInterface
   public interface Guard {
     CompletableFuture<Void> admit(Needs needs, Caller caller, Message request);
+
+    /** Gets the result of every request, whether it was admitted or not. */
+    default void count(Caller caller, Message request, CompletableFuture<?> result) {}
   }
 
   /** Decides when a request may run, and learns when it has ended. */
@@ -218,9 +221,12 @@ public final class OperationHandlers {
 
   private <A> CompletableFuture<A> run(
       Operation operation, boolean isStreaming, Caller caller, Message given) {
-    return gate == null
-        ? runNow(operation, isStreaming, caller, given)
-        : gate.pass(caller, () -> runNow(operation, isStreaming, caller, given));
+    CompletableFuture<A> result =
+        gate == null
+            ? runNow(operation, isStreaming, caller, given)
+            : gate.pass(caller, () -> runNow(operation, isStreaming, caller, given));
+    guard.count(caller, given, result);
+    return result;
   }
 
   @SuppressWarnings("unchecked") // A handler returns what the description of its operation says.

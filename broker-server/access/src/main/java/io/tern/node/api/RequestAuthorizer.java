@@ -24,7 +24,7 @@ import java.util.concurrent.Future;
  * description; the resolvers of the services find what the request is about. HTTP and gRPC ask it
  * for every call.
  */
-public final class RequestAuthorizer {
+public final class RequestAuthorizer implements OperationHandlers.Guard {
   /** For requests that may go on at once. */
   public static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
 
@@ -32,6 +32,8 @@ public final class RequestAuthorizer {
   private final AccessDirectory access;
   private final QueueDirectory queues;
   private final ResourceResolvers resolvers;
+  private final GuestAudit guests;
+  private final AnsweredCalls answered = new AnsweredCalls();
 
   public RequestAuthorizer(
       Authorizer authorizer,
@@ -42,6 +44,33 @@ public final class RequestAuthorizer {
     this.access = access;
     this.queues = queues;
     this.resolvers = resolvers;
+    this.guests = new GuestAudit(authorizer.clock());
+  }
+
+  public GuestAudit guests() {
+    return guests;
+  }
+
+  public AnsweredCalls answered() {
+    return answered;
+  }
+
+  /**
+   * The caller at work in that account, which may be its own.
+   *
+   * @throws TernException if it lacks the permission
+   */
+  public Caller inAccount(Caller caller, String account) {
+    Caller acting = caller.actingIn(account);
+    enter(acting);
+    return acting;
+  }
+
+  private void enter(Caller caller) {
+    if (caller.identity().isGuest()) {
+      authorizer.checkGuest(caller.identity());
+      guests.entered(caller);
+    }
   }
 
   /**
@@ -57,12 +86,13 @@ public final class RequestAuthorizer {
    *
    * @param needs of the operation
    */
+  @Override
   public CompletableFuture<Void> admit(Needs needs, Caller caller, Message request) {
     if (!access.isCaughtUp()) {
       return informed(caller).thenCompose(_ -> admit(needs, caller, request));
     }
     AccessMode mode = access.mode();
-    if (mode == AccessMode.OPEN || (needs.isFree() && needs.rights().isEmpty())) {
+    if (mode == AccessMode.OPEN) {
       return PASSED;
     }
     CompletableFuture<Void> leave;
@@ -81,6 +111,13 @@ public final class RequestAuthorizer {
   }
 
   private CompletableFuture<Void> ask(Needs needs, Caller caller, Message request) {
+    if (caller.signed()) {
+      limit(needs, caller, request);
+    }
+    enter(caller);
+    if (needs.isFree() && needs.rights().isEmpty()) {
+      return PASSED;
+    }
     Right first = needs.rights().getFirst();
     if (!caller.signed() && needs.isFree()) {
       return check(
@@ -89,7 +126,6 @@ public final class RequestAuthorizer {
     if (!caller.signed() && !first.action().startsWith("sqs:")) {
       authorizer.check(caller.identity(), everything(caller, first.action()));
     }
-    count(needs, caller, request);
     CompletableFuture<Void> all = PASSED;
     boolean isAsked = false;
     for (Right right : needs.rights()) {
@@ -141,6 +177,7 @@ public final class RequestAuthorizer {
       } catch (TernException refusal) {
         throw resolvers.invalidParameter(request).orElse(refusal);
       }
+      guests.allowed(caller, accessRequest);
     }
     return PASSED;
   }
@@ -194,6 +231,11 @@ public final class RequestAuthorizer {
             .orElseGet(() -> everything(caller, action)));
   }
 
+  /** Whether the caller's views include the names, counts and conditions of other accounts. */
+  public boolean seesAllAccounts(Caller caller) {
+    return !caller.identity().isGuest() && allows(caller, "tern:DescribeCluster");
+  }
+
   /** Whether a closed cluster would give the caller that role, whatever the mode is. */
   public boolean wouldTrust(Needs needs, Caller caller, Message request, RoleSession role) {
     return needs.rights().stream()
@@ -206,12 +248,26 @@ public final class RequestAuthorizer {
   }
 
   /**
-   * Counts a call, or a batch of a stream.
+   * Counts a batch of a stream as a call.
    *
    * @throws TernException when the caller calls for too much
    */
   public void count(Needs needs, Caller caller, Message request) {
-    authorizer.count(caller.identity(), needs.rights().getFirst().action(), request);
+    limit(needs, caller, request);
+    count(caller, request, PASSED);
+  }
+
+  @Override
+  public void count(Caller caller, Message request, CompletableFuture<?> result) {
+    if (caller.identity().isAuthenticated() && isClosed()) {
+      String account = caller.identity().homeAccount();
+      var _ = result.whenComplete((_, failure) -> answered.add(account, request, failure));
+    }
+  }
+
+  private void limit(Needs needs, Caller caller, Message request) {
+    String action = needs.rights().isEmpty() ? "" : needs.rights().getFirst().action();
+    authorizer.count(caller.identity(), action, request);
   }
 
   /**
@@ -222,8 +278,9 @@ public final class RequestAuthorizer {
   public void checkQueue(Needs needs, Caller caller, QueueDefinition queue) {
     if (!authorizer.isOpen()) {
       for (Right right : needs.rights()) {
-        authorizer.check(
-            caller.identity(), AccessRequest.of(right.action(), caller.region(), queue));
+        AccessRequest wanted = AccessRequest.of(right.action(), caller.region(), queue);
+        authorizer.check(caller.identity(), wanted);
+        guests.allowed(caller, wanted);
       }
     }
   }

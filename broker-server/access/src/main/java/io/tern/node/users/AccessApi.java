@@ -6,6 +6,7 @@ import io.tern.node.access.AccessNames;
 import io.tern.node.access.Authorizer;
 import io.tern.node.api.AuditLog;
 import io.tern.node.api.Caller;
+import io.tern.node.api.Replies;
 import io.tern.node.api.ResourceResolvers;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.config.WallClock;
@@ -28,6 +29,7 @@ import io.tern.proto.access.SetAccessModeResult;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
 import io.tern.state.Command.CatalogueCommand;
+import io.tern.state.FeatureLevel;
 import io.tern.state.PartitionId;
 import io.tern.state.Reply;
 import io.tern.state.TopicDefinitionCommand.PutResource;
@@ -121,6 +123,9 @@ public final class AccessApi {
     List<DeclaredObject> declared = Declarations.read(request.getDeclaration(), ownAccount);
     return upToDate(caller)
         .thenCompose(_ -> {
+          if (Declarations.limitsAccountsOrRoles(request.getDeclaration())) {
+            Replies.requireLevel(mirror, FeatureLevel.ACCOUNTS);
+          }
           References references = new References(mirror, ownAccount);
           String owner = request.getWhole() ? Declarations.owner(request.getFileName()) : "";
           List<ResourceKey> old =

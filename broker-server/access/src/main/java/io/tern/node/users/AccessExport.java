@@ -1,13 +1,14 @@
 package io.tern.node.users;
 
 import static io.tern.node.access.AccessNames.list;
+import static io.tern.node.access.AccessNames.number;
 
 import io.tern.node.access.AccessNames;
+import io.tern.node.access.DeclaredAccount;
 import io.tern.node.access.KeyUsageTracker;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.node.catalogue.ResourceMirror;
 import io.tern.proto.access.AccessKey;
-import io.tern.proto.access.Account;
 import io.tern.proto.access.Declaration;
 import io.tern.proto.access.Group;
 import io.tern.proto.access.IdentityProvider;
@@ -39,12 +40,7 @@ final class AccessExport {
     String name = definition.key().name();
     String account = shown(definition.key().account());
     switch (definition.key().kind()) {
-      case ACCOUNT ->
-          all.addAccounts(
-              Account.newBuilder()
-                  .setId(name)
-                  .setName(text(said, AccessNames.NAME))
-                  .setMaxBytes(number(said, AccessNames.MAX_BYTES)));
+      case ACCOUNT -> all.addAccounts(DeclaredAccount.of(definition).asDeclared());
       case ACCESS_POLICY ->
           all.addPolicies(
               Policy.newBuilder()
@@ -129,6 +125,8 @@ final class AccessExport {
         .setBoundary(text(said, AccessNames.BOUNDARY))
         .putAllInlinePolicies(AccessNames.inlinePolicies(said))
         .setLongestSeconds((int) number(said, AccessNames.LONGEST))
+        .setCallsPerSecond((int) number(said, AccessNames.CALLS))
+        .setBytesPerSecond(number(said, AccessNames.BYTES))
         .setRevokedBefore(number(said, AccessNames.REVOKED))
         .setId(text(said, AccessNames.ID));
   }
@@ -139,9 +137,5 @@ final class AccessExport {
 
   private static String text(Map<String, String> said, String name) {
     return said.getOrDefault(name, "");
-  }
-
-  private static long number(Map<String, String> said, String name) {
-    return Long.parseLong(said.getOrDefault(name, "0"));
   }
 }

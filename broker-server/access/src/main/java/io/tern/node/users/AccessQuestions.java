@@ -38,7 +38,8 @@ record AccessQuestions(
                         + request.getAction()
                         + "'; the nearest is "
                         + Actions.nearest(request.getAction())));
-    String account = Arn.identity(request.getPrincipal()).map(Arn::account).orElse(ownAccount);
+    String account =
+        Arn.identity(request.getPrincipal()).map(Arn::account).orElse(caller.account());
     Origin origin =
         new Origin(request.getSourceIp(), caller.identity().origin().isSecure(), "", List.of());
     String action = known.name();
@@ -50,13 +51,13 @@ record AccessQuestions(
     String name = request.getPrincipal();
     Authorizer.Answer answer =
         authorizer
-            .askFor(name, ownAccount, accessRequest, origin, caller.region())
+            .askFor(name, caller.account(), accessRequest, origin, caller.region())
             .or(() ->
                 name.contains("/")
                     ? Optional.empty()
                     : authorizer.askFor(
-                        roleArn(ownAccount, name),
-                        ownAccount,
+                        roleArn(caller.account(), name),
+                        caller.account(),
                         accessRequest,
                         origin,
                         caller.region()))
@@ -87,6 +88,9 @@ record AccessQuestions(
     if (Arn.begins(text)) {
       return text;
     }
+    if (action.equals(Authorizer.ACT_IN_ACCOUNT)) {
+      return Arn.ofAccount(text);
+    }
     if (action.startsWith("sts:")) {
       return roleArn(account, text);
     }
@@ -104,7 +108,8 @@ record AccessQuestions(
   private AccessRequest accessRequest(
       Caller caller, String action, String resource, String account) {
     if (action.startsWith("tern:")) {
-      return AccessRequest.of(action, Arn.CLUSTER, ownAccount);
+      boolean isOfAccount = action.equals(Authorizer.ACT_IN_ACCOUNT);
+      return AccessRequest.of(action, isOfAccount ? resource : Arn.CLUSTER, ownAccount);
     }
     Arn arn = Arn.split(resource).orElse(null);
     if (arn != null && action.startsWith("sns:") && action.contains("Endpoint")) {

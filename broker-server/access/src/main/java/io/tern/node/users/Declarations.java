@@ -18,6 +18,8 @@ import io.tern.protocols.TernException;
 import io.tern.protocols.policy.PolicyMistakes;
 import io.tern.protocols.policy.PolicyReader;
 import io.tern.protocols.policy.PolicyReader.Owner;
+import io.tern.state.FeatureLevel;
+import io.tern.state.catalogue.AccountResources;
 import io.tern.state.catalogue.ResourceKey;
 import io.tern.state.catalogue.ResourceKind;
 import io.tern.state.limits.AccessLimits;
@@ -66,6 +68,16 @@ final class Declarations {
     return read.wanted;
   }
 
+  /** Whether it has limits that nodes below {@link FeatureLevel#ACCOUNTS} would ignore. */
+  static boolean limitsAccountsOrRoles(Declaration declaration) {
+    return declaration.getAccountsList().stream()
+            .anyMatch(each ->
+                each.toBuilder().clearId().clearName().clearMaxBytes().build().getSerializedSize()
+                    > 0)
+        || declaration.getRolesList().stream()
+            .anyMatch(each -> each.getCallsPerSecond() != 0 || each.getBytesPerSecond() != 0);
+  }
+
   private void account(Account account) {
     if (!ACCOUNT.matcher(account.getId()).matches()) {
       throw wrong("the account '" + account.getId() + "' must have 12 digits");
@@ -73,7 +85,11 @@ final class Declarations {
     Attributes said =
         new Attributes()
             .with(AccessNames.NAME, account.getName())
-            .with(AccessNames.MAX_BYTES, number(account.getMaxBytes()));
+            .with(AccessNames.MAX_BYTES, number(account.getMaxBytes()))
+            .with(AccessNames.CALLS, number(account.getCallsPerSecond()))
+            .with(AccessNames.BYTES, number(account.getBytesPerSecond()))
+            .with(AccessNames.MAX_STREAM_BYTES, number(account.getMaxStreamBytes()))
+            .with(AccountResources.MAXIMUM, number(account.getMaxResources()));
     add(AccessKind.ACCOUNT, "", global(ResourceKind.ACCOUNT, account.getId()), said);
   }
 
@@ -143,6 +159,8 @@ final class Declarations {
             .withInline(name, role.getInlinePoliciesMap())
             .with(AccessNames.BOUNDARY, role.getBoundary())
             .with(AccessNames.LONGEST, number(role.getLongestSeconds()))
+            .with(AccessNames.CALLS, number(role.getCallsPerSecond()))
+            .with(AccessNames.BYTES, number(role.getBytesPerSecond()))
             .with(AccessNames.REVOKED, number(role.getRevokedBefore())));
   }
 

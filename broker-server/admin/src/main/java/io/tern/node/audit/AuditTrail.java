@@ -177,8 +177,12 @@ public final class AuditTrail implements Service, LeaderComponent {
                     + ControlLimits.AUDIT_PAGE
                     + " at most, Beyond must come from an answer, and the texts must be short.");
           }
+          ListAuditEventsRequest asked =
+              caller.identity().isGuest()
+                  ? request.toBuilder().setAccount(caller.account()).build()
+                  : request;
           return caller.bringHome(
-              flush().thenCompose(_ -> node.router().ask(TrailMachine.HOME, list, request)));
+              flush().thenCompose(_ -> node.router().ask(TrailMachine.HOME, list, asked)));
         });
     return table;
   }

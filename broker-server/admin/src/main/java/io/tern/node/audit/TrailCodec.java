@@ -62,6 +62,9 @@ final class TrailCodec
       if (event.getMillis() >= request.getSinceMillis()
           && has(event.getResource(), request.getResource())
           && has(event.getUser() + " " + event.getAccessKey(), request.getUser())
+          && has(
+              event.getResource() + " " + event.getUser() + " " + event.getDetails(),
+              request.getAccount())
           && has(event.getOperation(), request.getOperation())) {
         found.add(event);
       }

@@ -1,6 +1,8 @@
 package io.tern.node.stats;
 
+import io.tern.node.access.DeclaredAccount;
 import io.tern.node.api.Caller;
+import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.console.CareReason;
 import io.tern.proto.console.Condition;
 import io.tern.proto.console.GetOverviewResult;
@@ -13,10 +15,12 @@ import io.tern.proto.readings.RecallQuestion;
 import io.tern.proto.readings.Recollection;
 import io.tern.state.limits.StatsLimits;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class Overview {
   private static final Comparator<QueueRow> FULLEST =
       Comparator.comparingLong((QueueRow row) -> -PartStats.messages(row.reading()))
-          .thenComparing(row -> row.queue().name().name());
-  private static final Comparator<QueueRow> WORST =
+          .thenComparing(row -> row.queue().name().name())
+          .thenComparing(row -> row.queue().name().account());
+  static final Comparator<QueueRow> WORST =
       Comparator.comparingLong((QueueRow row) -> QueueHealthRule.rank(row.facts(), row.reading()))
           .thenComparing(row -> row.reading().getExpired() == 0)
           .thenComparing(FULLEST);
@@ -67,11 +72,37 @@ final class Overview {
     if (cluster != null) {
       cluster.addTo(totals);
       result.addAllConditions(cluster.conditions());
+      addOtherAccounts();
     }
     result
         .setTotals(totals)
         .setReadMillis(viewer.table().readMillis())
         .setIncomplete(viewer.table().isIncomplete());
+  }
+
+  /** Their problems are listed, but their sizes stand apart from the caller's own totals. */
+  private void addOtherAccounts() {
+    String own = viewer.caller().account();
+    CatalogueMirror mirror = viewer.definitions().mirror();
+    Set<String> others = new HashSet<>(viewer.table().accounts());
+    DeclaredAccount.all(mirror).forEach(account -> others.add(account.id()));
+    others.remove(own);
+    totals
+        .setOtherAccounts(others.size())
+        .setOtherQueues(Math.max(0, mirror.queues() - totals.getQueues()));
+    for (String account : others) {
+      for (QueueRow row : viewer.table().rows(account)) {
+        totals.setOtherMessages(totals.getOtherMessages() + PartStats.messages(row.reading()));
+        if (row.severity() != Severity.WELL) {
+          needsCare(row);
+        }
+      }
+    }
+  }
+
+  private void needsCare(QueueRow row) {
+    result.setCareTotal(result.getCareTotal() + 1);
+    keep(care, row, StatsLimits.OVERVIEW_ROWS);
   }
 
   private void count(QueueRow row) {
@@ -84,8 +115,7 @@ final class Overview {
     if (row.severity() == Severity.WELL) {
       keep(busiest, row, StatsLimits.BUSIEST_QUEUES);
     } else {
-      result.setCareTotal(result.getCareTotal() + 1);
-      keep(care, row, StatsLimits.OVERVIEW_ROWS);
+      needsCare(row);
     }
     if (reading.getMove().getRunning() && result.getMovesCount() < StatsLimits.OVERVIEW_ROWS) {
       result
@@ -154,7 +184,14 @@ final class Overview {
     Series series =
         HistoryMerger.ofQueue(
             past, row.queue().queue(), StatsLimits.LINE_POINTS, result.getReadMillis());
-    return viewer.figures(row).addAllLastHour(series.getVisibleList()).build();
+    QueueFigures.Builder figures = viewer.figures(row).addAllLastHour(series.getVisibleList());
+    String account = row.queue().name().account();
+    if (!account.equals(viewer.caller().account())) {
+      figures
+          .setAccount(account)
+          .setAccountName(DeclaredAccount.of(viewer.definitions().mirror(), account).name());
+    }
+    return figures.build();
   }
 
   /** Adds the worst severity, and one sentence about what is most urgent. */
@@ -177,9 +214,7 @@ final class Overview {
       Condition first = result.getConditions(0);
       result.setCause(first.getName()).setSentence(first.getSentence());
     } else if (reason.isPresent()) {
-      result
-          .setCause(reason.get().getAlert())
-          .setSentence(result.getCare(0).getName() + " " + reason.get().getText() + ".");
+      result.setCause(reason.get().getAlert()).setSentence(Problems.headline(result.getCare(0)));
     } else if (result.getIncomplete()) {
       result.setSeverity(Severity.LOOK).setSentence("Metrics are missing for some queues.");
     } else {

@@ -139,12 +139,24 @@ final class Problems {
                     .setAboutFirstProblem(true));
   }
 
+  /** One sentence about a queue's most urgent problem. */
+  static String headline(QueueFigures queue) {
+    String account = queue.getAccountName().isEmpty() ? queue.getAccount() : queue.getAccountName();
+    return (account.isEmpty() ? "" : "In the account " + account + ", ")
+        + (queue.getName() + " " + firstReason(queue).getText() + ".");
+  }
+
+  private static CareReason firstReason(QueueFigures queue) {
+    return queue.getReasonsList().stream().findFirst().orElse(CareReason.getDefaultInstance());
+  }
+
   private static Problem of(QueueFigures queue) {
-    CareReason first =
-        queue.getReasonsList().stream().findFirst().orElse(CareReason.getDefaultInstance());
+    CareReason first = firstReason(queue);
     Place.Builder place =
         Place.newBuilder()
             .setName(queue.getName())
+            .setAccount(queue.getAccount())
+            .setAccountName(queue.getAccountName())
             .setSeverity(queue.getSeverity())
             .setAlert(first.getAlert())
             .setAdvice(first.getAdvice())
@@ -155,7 +167,7 @@ final class Problems {
     return new Problem(
         (queue.getUnknown() ? place : place.setCount(queue.getVisible())).build(),
         Urgency.of(first.getAlert()),
-        queue.getName() + " " + first.getText() + ".");
+        headline(queue));
   }
 
   /** If the connector's failure makes its source queue sick, it takes that queue from the list. */
@@ -171,7 +183,8 @@ final class Problems {
   }
 
   private static boolean isCause(ResourceSummary connector, QueueFigures queue) {
-    return queue.getReasonsCount() > 0
+    return queue.getAccount().isEmpty()
+        && queue.getReasonsCount() > 0
         && queue.getReasonsList().stream().allMatch(QueueHealthRule::followsFromFailure)
         && connector.getRoutesList().stream()
             .flatMap(route -> Arn.queue(route.getSource()).stream())

@@ -194,6 +194,11 @@ final class QueueTable {
     return ofAccounts.getOrDefault(account, List.of());
   }
 
+  /** The accounts that have rows. */
+  Set<String> accounts() {
+    return ofAccounts.keySet();
+  }
+
   /** Of any queue. */
   QueueRow row(QueueDefinition queue) {
     QueueRow row = rows.get(queue.queue().number());

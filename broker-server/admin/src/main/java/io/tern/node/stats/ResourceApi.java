@@ -1,6 +1,5 @@
 package io.tern.node.stats;
 
-import com.google.protobuf.Message;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.Replies;
@@ -65,13 +64,13 @@ public final class ResourceApi {
   }
 
   private CompletableFuture<ListResourcesResult> list(Caller caller, ListResourcesRequest request) {
-    admit(caller, request);
+    admit(caller);
     return stats.look(caller, () -> resources.page(caller, request));
   }
 
   /** A warning before a deletion is worth a longer wait than a view is. */
   private CompletableFuture<ListRoutesResult> routes(Caller caller, ListRoutesRequest request) {
-    admit(caller, request);
+    admit(caller);
     if (Arn.split(request.getTo()).isEmpty()) {
       throw Replies.invalid("To must be an ARN.");
     }
@@ -95,12 +94,10 @@ public final class ResourceApi {
         });
   }
 
-  private void admit(Caller caller, Message request) {
+  private void admit(Caller caller) {
     if (!caller.signed() && ports.authorizer().isClosed()) {
       throw new TernException(ErrorCode.MISSING_AUTHENTICATION_TOKEN);
     }
-    // It has no action of its own, so rate limits count it like the other views.
-    ports.authorizer().count(getTopology.needs(), caller, request);
   }
 
   private CompletableFuture<GetTopologyResult> topics(Caller caller, GetTopologyRequest request) {

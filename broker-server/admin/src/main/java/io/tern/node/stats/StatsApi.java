@@ -105,7 +105,7 @@ public final class StatsApi {
   }
 
   CompletableFuture<GetOverviewResult> overview(CallerView viewer, boolean ofDay) {
-    boolean knowsCluster = ports.authorizer().allows(viewer.caller(), "tern:DescribeCluster");
+    boolean knowsCluster = ports.authorizer().seesAllAccounts(viewer.caller());
     Overview overview = new Overview(viewer, knowsCluster ? map(viewer.survey()) : null, ofDay);
     return shared()
         .surveys

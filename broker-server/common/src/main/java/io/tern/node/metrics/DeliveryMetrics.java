@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.tern.node.outbound.Outcome;
 import io.tern.state.TopicId;
+import io.tern.state.TopicName;
 import io.tern.state.limits.DeliveryLimits;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -103,7 +104,7 @@ public final class DeliveryMetrics {
    */
   public OfSubscription of(
       String protocol,
-      String topic,
+      TopicName topic,
       long subscription,
       LongSupplier backlog,
       LongSupplier oldestAgeMillis) {
@@ -111,9 +112,23 @@ public final class DeliveryMetrics {
     Tags tags =
         single
             ? Tags.of(
-                "protocol", protocol, "topic", topic, "subscription", Long.toString(subscription))
+                "protocol",
+                protocol,
+                "account",
+                topic.account(),
+                "topic",
+                topic.name(),
+                "subscription",
+                Long.toString(subscription))
             : Tags.of(
-                "protocol", protocol, "topic", MeterName.OTHERS, "subscription", MeterName.OTHERS);
+                "protocol",
+                protocol,
+                "account",
+                "",
+                "topic",
+                MeterName.OTHERS,
+                "subscription",
+                MeterName.OTHERS);
     OfSubscription meters = new OfSubscription(tags, single);
     if (single) {
       meters.show(MeterName.DELIVERY_BACKLOG, backlog);

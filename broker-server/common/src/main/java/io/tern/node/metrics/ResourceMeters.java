@@ -1,7 +1,9 @@
 package io.tern.node.metrics;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.util.ArrayList;
@@ -28,6 +30,8 @@ public final class ResourceMeters {
   public enum Kind {
     /** What has happened since the last reading; it is added to a counter. */
     COUNT,
+    /** A counter whose total is kept elsewhere. */
+    TOTAL,
     /** A gauge whose values are added up. */
     SUM,
     /** A gauge of which the greatest value counts. */
@@ -93,7 +97,7 @@ public final class ResourceMeters {
   private final class Series {
     private final Tags tags;
     private final Map<MetricName, Counter> counters = new HashMap<>();
-    private final Map<MetricName, Gauge> gauges = new HashMap<>();
+    private final Map<MetricName, Meter> gauges = new HashMap<>();
     private volatile Map<MetricName, Double> numbers = Map.of();
 
     Series(List<String> labels) {
@@ -113,17 +117,29 @@ public final class ResourceMeters {
               counters
                   .computeIfAbsent(value.name(), name -> counter(registry, name, tags))
                   .increment(value.number());
-          case SUM -> next.merge(value.name(), value.number(), Double::sum);
+          case SUM, TOTAL -> next.merge(value.name(), value.number(), Double::sum);
           case MAX -> next.merge(value.name(), value.number(), Math::max);
         }
       }
       retain(gauges, next.keySet(), registry::remove);
       numbers = next;
-      next.keySet().forEach(name -> gauges.computeIfAbsent(name, this::register));
+      values.stream()
+          .filter(value -> value.kind() != Kind.COUNT)
+          .forEach(value -> gauges.computeIfAbsent(value.name(), _ -> register(value)));
     }
 
-    private Gauge register(MetricName name) {
-      return gauge(registry, name, tags, () -> numbers.getOrDefault(name, Double.NaN));
+    private Meter register(Value value) {
+      MetricName name = value.name();
+      return value.kind() == Kind.TOTAL
+          ? FunctionCounter.builder(name.text(), this, series -> series.number(name))
+              .description(name.description())
+              .tags(tags)
+              .register(registry)
+          : gauge(registry, name, tags, () -> number(name));
+    }
+
+    private double number(MetricName name) {
+      return numbers.getOrDefault(name, Double.NaN);
     }
 
     void remove() {

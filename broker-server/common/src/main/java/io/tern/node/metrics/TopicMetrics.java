@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.tern.state.TopicId;
+import io.tern.state.TopicName;
 import io.tern.state.limits.Limits;
 import io.tern.topics.filter.FilteredOut;
 import java.util.EnumMap;
@@ -19,7 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class TopicMetrics {
 
   /** The labels that deliveries to the world have under the same names. */
-  private static final Tags QUEUES = Tags.of("protocol", "sqs", "topic", "", "subscription", "");
+  private static final Tags QUEUES =
+      Tags.of("protocol", "sqs", "account", "", "topic", "", "subscription", "");
 
   /**
    * How many notifications of one message went another way than to their queue.
@@ -42,7 +44,7 @@ public final class TopicMetrics {
 
   private final MeterRegistry registry;
   private final ResourceSamples samples;
-  private final ConcurrentHashMap<String, OfTopic> topics = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<TopicName, OfTopic> topics = new ConcurrentHashMap<>();
   private final OfTopic others;
   private final Counter deadLettered;
   private final Counter notDeadLettered;
@@ -51,14 +53,14 @@ public final class TopicMetrics {
   public TopicMetrics(MeterRegistry registry, ResourceSamples samples) {
     this.samples = samples;
     this.registry = registry;
-    this.others = topic(MeterName.OTHERS);
+    this.others = topic("", MeterName.OTHERS);
     this.deadLettered = counter(MeterName.REDRIVEN, QUEUES);
     this.notDeadLettered = counter(MeterName.NOT_REDRIVEN, QUEUES);
     this.dropped = counter(MeterName.DROPPED, Tags.empty());
   }
 
-  private OfTopic topic(String topic) {
-    Tags tags = Tags.of("topic", topic);
+  private OfTopic topic(String account, String topic) {
+    Tags tags = Tags.of("account", account, "topic", topic);
     Map<FilteredOut, Counter> filteredOut = new EnumMap<>(FilteredOut.class);
     for (FilteredOut reason : FilteredOut.values()) {
       filteredOut.put(reason, counter(MeterName.FILTERED_OUT, tags.and("reason", word(reason))));
@@ -67,13 +69,13 @@ public final class TopicMetrics {
   }
 
   /** Two that come at once may be one more than the limit. */
-  private OfTopic find(String topic) {
+  private OfTopic find(TopicName topic) {
     OfTopic known = topics.get(topic);
     if (known != null) {
       return known;
     }
     return topics.size() < Limits.METERED_TOPICS
-        ? topics.computeIfAbsent(topic, this::topic)
+        ? topics.computeIfAbsent(topic, _ -> topic(topic.account(), topic.name()))
         : others;
   }
 
@@ -86,7 +88,7 @@ public final class TopicMetrics {
   }
 
   /** A message was stored, and this became of its notifications. */
-  public void published(String topic, Fates fates) {
+  public void published(TopicName topic, Fates fates) {
     OfTopic meters = find(topic);
     meters.published().increment();
     meters.count(fates.filteredOut());
@@ -113,7 +115,7 @@ public final class TopicMetrics {
   }
 
   /** Filters that were applied after the publish have rejected a message. */
-  public void filteredOut(TopicId topic, String name, Map<FilteredOut, Integer> reasons) {
+  public void filteredOut(TopicId topic, TopicName name, Map<FilteredOut, Integer> reasons) {
     find(name).count(reasons);
     sampleFilteredOut(topic.number(), reasons);
   }

@@ -79,6 +79,11 @@ record BulkRequests(RequestHandler handler, WireCodec codec, ThreadPoolExecutor 
     }
 
     @Override
+    public void acceptLater(WireResponse whole, long millis) {
+      loop.execute(() -> answer.acceptLater(whole, millis));
+    }
+
+    @Override
     public Optional<EventStreams.Outlet> stream(
         StreamingProtocol protocol, Operation operation, String requestId) {
       throw new IllegalStateException(

@@ -1,5 +1,6 @@
 package io.tern.node.edge;
 
+import io.tern.node.access.AccountChoice;
 import io.tern.node.access.ConsoleSessions;
 import io.tern.node.access.Identity;
 import io.tern.node.access.Origin;
@@ -77,7 +78,9 @@ final class ConsoleCookie {
     if (isAnonymous()) {
       throw new TernException(ErrorCode.MISSING_AUTHENTICATION_TOKEN, "Please sign in.");
     }
-    return signedIn == null ? signIns.anybody(origin) : signedIn;
+    Identity who = signedIn == null ? signIns.anybody(origin) : signedIn;
+    String account = BrowserRequestFilter.header(request, AccountChoice.HEADER);
+    return account.isEmpty() ? who : signIns.accounts().of(who, account);
   }
 
   /** The start of queue URLs: the host is the one that he knows, the port is not. */

@@ -31,12 +31,13 @@ final class ConsoleOperations {
       Map.of(
           ConsoleMode.METRICS,
               """
-                  GetSession SignIn SignOut May GetOverview GetClusterMap DescribeCluster ListQueueFigures
-                  GetSeries ListTopicFigures ListSubscriptionFigures GetTopology ListQueues GetQueueUrl
-                  GetQueueAttributes ListDeadLetterSourceQueues ListMessageMoveTasks ListTopics
-                  ListStreamStats GetStreamStats GetStreamLag ListStreamConsumers
-                  ListDeliveryStreamStats ListMappingStats ListWebhooks ListResources
-              ListRoutes ListOccurrences DescribeRule DescribeAlarms GetMetricData ListMoves ListDeletedQueues
+                      GetSession SignIn SignOut May GetOverview GetClusterMap DescribeCluster ListQueueFigures
+                      GetSeries ListTopicFigures ListSubscriptionFigures GetTopology ListQueues GetQueueUrl
+                      GetQueueAttributes ListDeadLetterSourceQueues ListMessageMoveTasks ListTopics
+                      ListStreamStats GetStreamStats GetStreamLag ListStreamConsumers
+                      ListDeliveryStreamStats ListMappingStats ListWebhooks ListResources
+                  ListRoutes ListOccurrences DescribeRule DescribeAlarms GetMetricData ListMoves ListDeletedQueues
+              ListAccounts
               """,
           ConsoleMode.READ_ONLY,
               """

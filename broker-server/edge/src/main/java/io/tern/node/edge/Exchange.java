@@ -19,6 +19,7 @@ import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,9 @@ final class Exchange {
   /** Takes the answer, once, on the home executor. */
   interface Answer {
     void accept(WireResponse whole);
+
+    /** Frees the request's body at once, and answers after that time. */
+    void acceptLater(WireResponse whole, long millis);
 
     /** Begins a stream of events; empty if the request has ended meanwhile. */
     Optional<EventStreams.Outlet> stream(
@@ -285,6 +289,14 @@ final class Exchange {
     @Override
     public void accept(WireResponse whole) {
       answer(whole);
+    }
+
+    @Override
+    public void acceptLater(WireResponse whole, long millis) {
+      upload.release();
+      body.clear();
+      CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, home)
+          .execute(() -> answer(whole));
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.tern.node.access.Authenticator;
 import io.tern.node.access.Identity;
 import io.tern.node.access.Origin;
+import io.tern.node.access.RateExceeded;
 import io.tern.node.api.AuditLog;
 import io.tern.node.api.Caller;
 import io.tern.node.api.EventSource;
@@ -22,6 +23,7 @@ import io.tern.protocols.WireCodec;
 import io.tern.protocols.WireProtocol;
 import io.tern.protocols.WireRequest;
 import io.tern.protocols.WireResponse;
+import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.Limits;
 import java.util.List;
@@ -199,7 +201,10 @@ final class RequestHandler implements Exchange.Handler {
                 caller.trace());
             AuditLog.answered(
                 operations.auditedArns(), caller, decoded.request(), message, requestId, error);
-            if (error != null) {
+            if (error instanceof RateExceeded exceeded && exceeded.isFlood()) {
+              answer.acceptLater(
+                  refused(decoded, page, error, requestId), AccessLimits.FLOOD_DELAY_MILLIS);
+            } else if (error != null) {
               answer.accept(refused(decoded, page, error, requestId));
             } else if (message != null) {
               answer.accept(answered(decoded, page, message, requestId));

@@ -3,17 +3,23 @@ package io.tern.node.grpc;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.tern.node.access.AccountChoice;
 import io.tern.node.access.Authenticator;
 import io.tern.node.access.Identity;
 import io.tern.node.access.Origin;
 import io.tern.node.api.Caller;
 import io.tern.node.config.TernConfig;
 import io.tern.node.tracing.RequestTrace;
+import io.tern.proto.iam.IamGrpc;
+import io.tern.proto.sts.StsGrpc;
+import io.tern.protocols.TernException;
 import io.tern.protocols.WireRequest;
+import io.tern.state.limits.ErrorCode;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +38,13 @@ final class GrpcCallers {
 
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+  private static final Metadata.Key<String> ACCOUNT =
+      Metadata.Key.of(AccountChoice.HEADER, Metadata.ASCII_STRING_MARSHALLER);
+
+  /** These services take the caller for a member of the account that it acts in. */
+  private static final Set<String> OF_CREDENTIALS =
+      Set.of(IamGrpc.SERVICE_NAME, StsGrpc.SERVICE_NAME);
 
   private final TernConfig.Identity node;
 
@@ -67,6 +80,28 @@ final class GrpcCallers {
    * signature covers the method and headers, and {@link SignedMessages} sees to the message.
    */
   CompletableFuture<Identity> identity(ServerCall<?, ?> call, Metadata headers, Executor home) {
+    CompletableFuture<Identity> caller = authenticate(call, headers, home);
+    String account = Objects.requireNonNullElse(headers.get(ACCOUNT), "");
+    return account.isEmpty()
+        ? caller
+        : caller.thenCompose(identity -> inAccount(call, identity, account, home));
+  }
+
+  private CompletableFuture<Identity> inAccount(
+      ServerCall<?, ?> call, Identity caller, String account, Executor home) {
+    if (caller.hasSignatureWithout(ACCOUNT.name())) {
+      throw new TernException(
+          ErrorCode.INCOMPLETE_SIGNATURE, "The signature must cover " + ACCOUNT.name() + ".");
+    }
+    if (OF_CREDENTIALS.contains(String.valueOf(call.getMethodDescriptor().getServiceName()))) {
+      throw new TernException(
+          ErrorCode.INVALID_PARAMETER_VALUE, "IAM and STS cannot be called in another account.");
+    }
+    return authenticator.accounts().whenCurrent(caller, account, home);
+  }
+
+  private CompletableFuture<Identity> authenticate(
+      ServerCall<?, ?> call, Metadata headers, Executor home) {
     Origin origin =
         new Origin(
             remoteAddress(call),

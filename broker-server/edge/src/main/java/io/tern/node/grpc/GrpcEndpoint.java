@@ -99,8 +99,11 @@ public final class GrpcEndpoint {
     }
 
     CompletableFuture<GetAccountResult> account(Caller caller) {
+      long others = directory.mirror().queues() - directory.mirror().queuesOf(caller.account());
       return CompletableFuture.completedFuture(
           GetAccountResult.newBuilder()
+              .setGuest(caller.identity().isGuest())
+              .setOtherQueues(authorizer.seesAllAccounts(caller) ? Math.max(0, others) : 0)
               .setAccount(caller.account())
               .setRegion(caller.region())
               .setAllowsEverything(!authorizer.isClosed())
@@ -374,10 +377,14 @@ public final class GrpcEndpoint {
         method,
         unary.handler(
             String.valueOf(method.getBareMethodName()),
-            (caller, host, request) ->
-                apis.authorizer()
-                    .admit(needs, caller, request)
-                    .thenCompose(
-                        _ -> work.run(caller, host, request).thenApply(answer -> (A) answer))));
+            (caller, host, request) -> {
+              CompletableFuture<A> result =
+                  apis.authorizer()
+                      .admit(needs, caller, request)
+                      .thenCompose(
+                          _ -> work.run(caller, host, request).thenApply(answer -> (A) answer));
+              apis.authorizer().count(caller, request, result);
+              return result;
+            }));
   }
 }

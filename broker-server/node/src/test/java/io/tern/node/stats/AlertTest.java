@@ -2,6 +2,7 @@ package io.tern.node.stats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.node.accounts.AccountMetric;
 import io.tern.node.applications.LagMetric;
 import io.tern.node.firehose.FirehoseMeters;
 import io.tern.node.links.LinkMetric;
@@ -42,7 +43,8 @@ class AlertTest {
               WebhookMetric.ALERTS,
               TimerMeters.ALERTS,
               MetricWriter.ALERTS,
-              LinkMetric.ALERTS)
+              LinkMetric.ALERTS,
+              AccountMetric.ALERTS)
           .flatMap(List::stream)
           .toList();
 
@@ -123,6 +125,8 @@ class AlertTest {
     "CONNECTOR_DISCARDED, 1, 0, 600, ''",
     "CONNECTOR_RETENTION_RATIO, 0.51, 0, 60, TernConnectorBehind",
     "CONNECTOR_RETENTION_RATIO, 0.5, 0, 60, ''",
+    "tern_account_limit_ratio, 1, 0, 0, TernAccountAtLimit",
+    "tern_account_limit_ratio, 0.9, 0, 600, ''",
     "tern_link_looping, 1, 0, 0, TernLinkLoop",
     "kinesis_stream_updating, 1, 0, 600, TernStreamStuck",
     "kinesis_stream_updating, 1, 0, 595, ''",

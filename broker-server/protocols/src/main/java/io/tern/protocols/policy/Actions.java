@@ -34,12 +34,13 @@ public final class Actions {
   private static final String BATCH = "batch";
 
   /**
-   * These are not in the descriptions: one is a page, two are for connectors, and the others need
-   * no access key or permission.
+   * These are not in the descriptions: one is a page, one a header, two are for connectors, and the
+   * others need no access key or permission.
    */
   private static final List<String> UNDESCRIBED =
       List.of(
           "tern:ReadMetrics",
+          "tern:ActInAccount",
           "iam:PassRole",
           "s3:PutObject",
           "sts:AssumeRoleWithWebIdentity",

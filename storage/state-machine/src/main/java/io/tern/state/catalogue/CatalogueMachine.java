@@ -80,6 +80,13 @@ public final class CatalogueMachine implements ReplicatedMachine {
     if (lacked.isPresent()) {
       return Decision.reply(Rejections.belowLevel(lacked.get()));
     }
+    Decision decision = decideByRule(command);
+    return state.rules().limitsResourcesOfAccounts()
+        ? state.accounts().limited(state, decision)
+        : decision;
+  }
+
+  private Decision decideByRule(Command command) {
     return switch (command) {
       case Command.CreateQueue c -> QueueRules.create(state, c);
       case Command.SetQueueAttributes c -> QueueRules.setAttributes(state, c);

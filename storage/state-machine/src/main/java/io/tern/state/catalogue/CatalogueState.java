@@ -260,6 +260,10 @@ final class CatalogueState implements CatalogueView {
     return definitionBytes.byKind();
   }
 
+  AccountResources accounts() {
+    return definitionBytes.accounts();
+  }
+
   long heldBytes() {
     return definitionBytes.total() + crossing.heldBytes();
   }

@@ -12,7 +12,13 @@ import java.util.SortedMap;
  */
 final class DefinitionBytes {
   private final Map<DefinitionKind, Long> bytes = new EnumMap<>(DefinitionKind.class);
+  private final AccountResources accounts = new AccountResources();
   private long total;
+
+  /** The same definitions by account. */
+  AccountResources accounts() {
+    return accounts;
+  }
 
   long total() {
     return total;
@@ -24,6 +30,7 @@ final class DefinitionBytes {
 
   /** Counts the definition once more, or once less with -1. */
   void count(QueueDefinition queue, int by) {
+    accounts.count(queue, by);
     QueueLayout layout = queue.storedLayout();
     long ofLayout = layout == null ? 0 : HeldBytes.DEFINITION / 2 + HeldBytes.of(layout.reason());
     add(
@@ -32,12 +39,14 @@ final class DefinitionBytes {
   }
 
   void count(TopicDefinition topic, int by) {
+    accounts.count(topic, by);
     add(
         DefinitionKind.TOPICS,
         by * (of(topic.name().name(), topic.attributes()) + HeldBytes.of(topic.tags())));
   }
 
   void count(SubscriptionDefinition subscription, int by) {
+    accounts.count(subscription, by);
     long filter =
         HeldBytes.ofParsedFilter(subscription.attributes().getOrDefault("FilterPolicy", ""));
     add(
@@ -46,6 +55,7 @@ final class DefinitionBytes {
   }
 
   void count(ResourceDefinition resource, int by) {
+    accounts.count(resource, by);
     add(
         DefinitionKind.of(resource.key().kind()),
         by * of(resource.key().name(), resource.attributes()));

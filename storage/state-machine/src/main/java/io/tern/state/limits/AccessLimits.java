@@ -173,5 +173,28 @@ public final class AccessLimits {
   /** How long they count, from the first. */
   public static final long WRONG_SIGN_IN_MILLIS = 60_000;
 
+  /** Beyond so many throttled calls of an account, a node delays its refusals. */
+  public static final int REFUSALS_PER_SECOND = 200;
+
+  /** The same for the bytes of those calls. */
+  public static final int REFUSED_BYTES_PER_SECOND = 8 << 20;
+
+  /** How long such a refusal waits, so that a client without backoff slows down. */
+  public static final int FLOOD_DELAY_MILLIS = 1_000;
+
+  /** How often the audit trail repeats that an operator works in another account. */
+  public static final int GUEST_AUDIT_MILLIS = 600_000;
+
+  /** How often a node adds the calls that it has answered to the accounts' counters. */
+  public static final int USAGE_MILLIS = 1_000;
+
+  /**
+   * The accounts whose counters are kept. Beyond it, the one that was idle longest is forgotten.
+   */
+  public static final int COUNTED_ACCOUNTS = 20_000;
+
+  /** The accounts that have series of their own, and the most that one command or page has. */
+  public static final int METERED_ACCOUNTS = 1_000;
+
   private AccessLimits() {}
 }

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +30,18 @@ public final class RecordWriter {
   private final StreamCommands commands;
   private final StreamEdits edits;
   private final Chunks chunks;
+  private final Consumer<KinesisStream> requireRoom;
 
+  /**
+   * @param requireRoom throws {@link TernException} for a stream that may not grow
+   */
   public RecordWriter(
-      StreamDirectory directory, StreamCommands commands, StreamEdits edits, Chunks chunks) {
+      StreamDirectory directory,
+      StreamCommands commands,
+      StreamEdits edits,
+      Chunks chunks,
+      Consumer<KinesisStream> requireRoom) {
+    this.requireRoom = requireRoom;
     this.directory = directory;
     this.commands = commands;
     this.edits = edits;
@@ -91,7 +101,8 @@ public final class RecordWriter {
         return CompletableFuture.completedFuture(null);
       }
       List<PackedChunk> first = firstCommand(packed);
-      return CompletableFuture.completedFuture(first)
+      return CompletableFuture.completedFuture(stream)
+          .thenAccept(requireRoom)
           .thenCompose(_ -> commandFor(stream, partition, first))
           .thenCompose(command -> append(stream, partition, command, true))
           .thenAccept(reply -> note(first, reply))

@@ -21,7 +21,8 @@ public record Streams(
     RecordWriter writer,
     RecordReader reader,
     Tiering tiering,
-    StreamMeters meters)
+    StreamMeters meters,
+    AccountStreams accounts)
     implements LeaderComponent {
 
   public static Streams of(NodeContext node) {
@@ -30,15 +31,17 @@ public record Streams(
     StreamEdits edits = new StreamEdits(node.mirror(), node.clock(), directory, commands);
     Chunks chunks = new Chunks(node.mirror().keyring());
     Tiering tiering = new Tiering(node);
+    AccountStreams accounts = new AccountStreams(node, directory);
     return new Streams(
         node,
         directory,
         commands,
         edits,
-        new RecordWriter(directory, commands, edits, chunks),
+        new RecordWriter(directory, commands, edits, chunks, accounts::requireRoom),
         new RecordReader(node, directory, commands, edits, chunks, tiering.reader()),
         tiering,
-        new StreamMeters(node));
+        new StreamMeters(node),
+        accounts);
   }
 
   @Override
@@ -66,6 +69,7 @@ public record Streams(
   @Override
   public void read() {
     meters.show(directory.all());
+    accounts.measure();
   }
 
   /** Finishes the changes that their requests have left unfinished. */

@@ -157,7 +157,7 @@ class StreamWritingTest {
   private PutOutcome put(int bytes) {
     NewRecord record =
         new NewRecord(ByteString.EMPTY, ByteString.copyFrom(new byte[bytes]), new HashKey(0, 0));
-    return new RecordWriter(directory, commands, edits, partition.chunks)
+    return new RecordWriter(directory, commands, edits, partition.chunks, _ -> {})
         .write(stream(), List.of(record), HERE)
         .join()
         .getFirst();

@@ -344,7 +344,7 @@ final class DeliveryLane {
               .metrics()
               .of(
                   to.protocol().text(),
-                  to.topic().name().name(),
+                  to.topic().name(),
                   to.subscription().subscription().number(),
                   this::backlog,
                   this::oldestAgeMillis);

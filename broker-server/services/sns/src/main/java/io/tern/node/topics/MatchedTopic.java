@@ -98,8 +98,8 @@ final class MatchedTopic {
         topic.name(), topic.version(), List.copyOf(subscribers), filtered, filter);
   }
 
-  String name() {
-    return name.name();
+  TopicName name() {
+    return name;
   }
 
   long version() {

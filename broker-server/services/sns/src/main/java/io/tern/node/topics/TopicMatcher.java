@@ -186,7 +186,7 @@ public final class TopicMatcher implements PublishMatcher, ReplayTargets {
     Map<FilteredOut, Integer> reasons =
         MatchedTopic.of(topic, List.of(member), null).matching(message).others();
     if (!reasons.isEmpty()) {
-      metrics.filteredOut(topic.topic(), topic.name().name(), reasons);
+      metrics.filteredOut(topic.topic(), topic.name(), reasons);
       traffic.filteredOut(topic.topic());
     }
     return reasons.isEmpty();

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -99,6 +100,11 @@ public final class BacklogMonitor implements LeaderComponent {
                     1,
                     List.of(MeterName.BACKLOG_THROTTLED.max(1))))
             .toList());
+  }
+
+  /** The size of each account's messages at the last round. */
+  public Map<String, Long> bytesByAccount() {
+    return throttles.bytesByAccount();
   }
 
   /** The rounds end with the node's timer. */

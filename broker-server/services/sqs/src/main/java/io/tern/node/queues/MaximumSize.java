@@ -1,10 +1,9 @@
 package io.tern.node.queues;
 
-import io.tern.node.access.AccessNames;
+import io.tern.node.access.DeclaredAccount;
 import io.tern.node.catalogue.CatalogueMirror;
 import io.tern.proto.backlog.Backlog;
 import io.tern.state.catalogue.QueueDefinition;
-import io.tern.state.catalogue.ResourceKind;
 import io.tern.support.LimitTags;
 
 /**
@@ -25,10 +24,7 @@ public record MaximumSize(long messages, long bytes, boolean isSpread) {
 
   /** The bytes that all queues of the account may hold together; 0 for no limit. */
   static long bytesOfAccount(CatalogueMirror mirror, String account) {
-    return mirror
-        .resource(AccessNames.global(ResourceKind.ACCOUNT, account))
-        .map(found -> LimitTags.number(found.attributes().get(AccessNames.MAX_BYTES)))
-        .orElse(0L);
+    return DeclaredAccount.of(mirror, account).maxBytes();
   }
 
   static boolean isReached(Backlog backlog) {

@@ -23,6 +23,7 @@ final class Throttles {
   private final Shortage disk;
   private final Shortage memory;
   private final Map<Long, Throttled> byId = new HashMap<>();
+  private final Collection<Backlog> accounts;
   private final Set<String> fullAccounts;
   private final Predicate<String> hasMaximum;
 
@@ -42,11 +43,11 @@ final class Throttles {
     List<Backlog> all = reports.stream().flatMap(each -> each.getBacklogsList().stream()).toList();
     Set<Long> largest = Set.copyOf(byId.keySet());
     add(all, each -> largest.contains(each.getDeadLetterQueue()), Reason.DEAD_LETTERS);
-    fullAccounts =
+    accounts =
         totals(
-                reports.stream().flatMap(each -> each.getAccountsList().stream()),
-                Backlog::getAccount)
-            .stream()
+            reports.stream().flatMap(each -> each.getAccountsList().stream()), Backlog::getAccount);
+    fullAccounts =
+        accounts.stream()
             .filter(MaximumSize::isReached)
             .map(Backlog::getAccount)
             .collect(Collectors.toSet());
@@ -56,6 +57,12 @@ final class Throttles {
 
   private static <K> Collection<Backlog> totals(Stream<Backlog> parts, Function<Backlog, K> key) {
     return parts.collect(Collectors.toMap(key, part -> part, BacklogSummary::sum)).values();
+  }
+
+  /** What counts towards each account's maximum size. */
+  Map<String, Long> bytesByAccount() {
+    return accounts.stream()
+        .collect(Collectors.toMap(Backlog::getAccount, Backlog::getMessageBytes));
   }
 
   /** For a queue or topic of that name, whatever it holds itself. */

@@ -52,7 +52,8 @@ final class LargeReceives {
       return CompletableFuture.completedFuture(received);
     }
     List<HeldMessage> held = HeldMessage.of(queues, queue, taken);
-    Reservation reservation = memory.reservation("receive " + queue.name(), "receives", healthy);
+    Reservation reservation =
+        memory.reservation("receive " + queue.name(), "receives " + caller.account(), healthy);
     CompletableFuture<Boolean> hasRoom =
         reservation
             .request(COPIES * held.stream().mapToLong(HeldMessage::contentBytes).sum())

@@ -91,6 +91,10 @@ public final class SqsService implements Service {
     return ControlApi.auditFields(request);
   }
 
+  public BacklogMonitor backlogs() {
+    return backlogs;
+  }
+
   @Override
   public List<LeaderComponent> components() {
     return List.of(component, backlogs);
