@@ -46,3 +46,13 @@ says '"amount" is 3, not > 100'
 says 'received by'
 run events-schedules-and-alarms
 says 'rule book'
+
+stop node
+tern serve --access closed --data teams-data
+export TERN_CREDENTIALS=$PWD/teams-data/root-key
+page docs/operation/teams.md
+block declare-a-team >teams.yaml
+run declare-a-team.2
+says '0 of 1000'
+run work-in-a-teams-account
+says ActInAccount

@@ -35,7 +35,8 @@ final class MonitoringFiles {
               expression
                   .asText()
                   .replace("$job", "tern")
-                  .replace("$queue", name)
+                  .replace("$account", "000000000000")
+.replace("$queue", name)
                   .replace("$topic", name)
                   .replace("$stream", name)
                   .replace("$__rate_interval", "20s"));

@@ -72,6 +72,7 @@ class MonitoringTest {
           "TernRecordsDiscarded",
           "TernConnectorBehind",
           "TernLinkFailing",
+          "TernAccountAtLimit",
           "TernLinkLoop",
           "TernStreamStuck",
           "TernFirehoseFailing",

@@ -24,6 +24,8 @@ tests:
         values: 90x20
       - series: tern_link_failing{job="tern",instance="n1",remote="west",link="orders"}
         values: 1x20
+      - series: tern_account_limit_ratio{job="tern",instance="n1",account="111111111111",account_name="shop"}
+        values: 0 1x20
       - series: tern_link_looping{job="tern",instance="n1",remote="west",link="round"}
         values: 0 1x20
       - series: sns_destination_failing{job="tern",instance="n1",destination="sms",cause="401"}
@@ -127,6 +129,12 @@ tests:
           - exp_labels: {severity: warning, destination: sms}
             exp_annotations:
               summary: Notifications for sms are waiting for a rate limit.
+      - alertname: TernAccountAtLimit
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning, account: "111111111111"}
+            exp_annotations:
+              summary: The account 111111111111 has reached one of its limits.
       - alertname: TernLinkLoop
         eval_time: 1m
         exp_alerts:

@@ -177,7 +177,7 @@ public final class AccessLimits {
   public static final int REFUSALS_PER_SECOND = 200;
 
   /** The same for the bytes of those calls. */
-  public static final int REFUSED_BYTES_PER_SECOND = 8 << 20;
+  public static final int REFUSED_BYTES_PER_SECOND = 2 << 20;
 
   /** How long such a refusal waits, so that a client without backoff slows down. */
   public static final int FLOOD_DELAY_MILLIS = 1_000;
