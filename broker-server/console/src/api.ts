@@ -50,6 +50,9 @@ export function asApiError(thrown: unknown): ApiError {
   return new ApiError("", thrown instanceof Error ? thrown.message : String(thrown), 400);
 }
 
+/** The ID or name of the account that the page's address chooses; see accountHref. */
+export const chosenAccount = new URLSearchParams(globalThis.location?.search).get("account") ?? "";
+
 /** Since when the node has not answered; 0 while it does. */
 export const silentSinceMillis = cell(0);
 /** Counts the refusals that may mean that the session is over. */
@@ -66,7 +69,10 @@ export async function call<O extends Operation>(
   try {
     response = await fetch(`api/${operation}`, {
       method: "POST",
-      headers: { "Content-Type": "application/json" },
+      headers: {
+        "Content-Type": "application/json",
+        ...(chosenAccount && { "tern-account": encodeURIComponent(chosenAccount) }),
+      },
       body: JSON.stringify(request),
       signal,
     });

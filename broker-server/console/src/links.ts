@@ -29,6 +29,13 @@ export const topicHref = (name: string, params?: Params) => href(["topics", name
 export const streamHref = (name: string, tab?: "records", params?: Params) =>
   href(tab ? ["streams", name, tab] : ["streams", name], params);
 
+/**
+ * A view in an account, or with "" in the user's own. The account stands before "#", so the browser keeps it in all
+ * other links, and loads the page anew when it changes: no answer or form of one account is left in another.
+ */
+export const accountHref = (account: string, view = "#/") =>
+  `./${account && `?${new URLSearchParams({ account })}`}${view}`;
+
 export const topologyHref = (aroundArn?: string) => href(["topology"], { around: aroundArn });
 
 /** The number of a page, as a parameter gives it. */

@@ -1,5 +1,6 @@
 // Who looks at which cluster, and what he may. The node refuses; the page only leaves out what it would refuse.
-import type { Session } from "./api";
+import type { Account, Session } from "./api";
+import { visible } from "./format";
 import { usePoll } from "./poll";
 
 export const NO_SESSION: Readonly<Session> = {
@@ -18,8 +19,13 @@ export const NO_SESSION: Readonly<Session> = {
   lacksMailServer: false,
 };
 
-/** Filled before any screen is shown. */
+/** Filled before any screen is shown. Its account is the one that the screens work in. */
 export const session: Session = { ...NO_SESSION };
+
+/** The user's own account, and the other one that an operator works in, if any. */
+export const accounts: { home: string; visited?: Account } = { home: "" };
+
+export const accountLabel = ({ id, name }: Pick<Account, "id" | "name">) => visible(name ? `${name} (${id})` : id);
 
 export const clusterName = () => session.clusterName || location.host;
 export const queueUrl = (name: string) => `${session.awsUrl}/${session.account}/${name}`;

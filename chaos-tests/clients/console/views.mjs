@@ -30,6 +30,7 @@ export const SCREENS = [
     "text=Destination type",
   ],
   ["topology", "#/topology", "[class^=topo-] a"],
+  ["accounts", "#/accounts", "text=Calls are counted and limited only"],
   ["cluster", "#/cluster", "text=/disk/i >> visible=true"],
   ["trace", "#/trace/5fea7756-0ea4-451a-a703-a558b933e274", "text=/^Searched/"],
   ["links", "#/links", "text=To create or delete remotes"],

@@ -21,6 +21,7 @@ import {
   TextField,
   Time,
   a,
+  bytes,
   call,
   count,
   duration,
@@ -165,6 +166,14 @@ var inAccount = (name, account) => account ? `${name} (account ${account})` : na
 function names(label, of, hide) {
   return { label, kind: "wrap", hide, cell: (row) => a(Text, { children: of(row).filter(Boolean).join(", ") || "–" }) };
 }
+var RATE_LIMIT = names(
+  "Rate limit",
+  ({ callsPerSecond, bytesPerSecond }) => [
+    callsPerSecond ? `${count(callsPerSecond)} calls/s` : "",
+    bytesPerSecond ? `${bytes(bytesPerSecond)}/s` : ""
+  ],
+  "narrow"
+);
 function Document({ title, text }) {
   let [open, setOpen] = s(!1);
   return a($, { children: [
@@ -186,6 +195,7 @@ function Users({ declared: { users, groups, keys } }) {
           names("Policies", (user) => user.policies),
           names("Groups", (user) => user.groups, "narrow"),
           names("Permissions boundary", (user) => [user.boundary], "narrow"),
+          RATE_LIMIT,
           {
             label: "Access keys",
             kind: "number",
@@ -236,6 +246,7 @@ function Roles({ declared: { roles, providers } }) {
           NAME,
           names("Policies", (role) => role.policies),
           { label: "Maximum session", hide: "narrow", cell: (role) => duration(role.longestSeconds || 3600) },
+          RATE_LIMIT,
           {
             label: "Trust policy",
             cell: (role) => a(Document, { title: `Trust policy of ${role.name}`, text: role.trust })

@@ -436,6 +436,7 @@ var SHAPES = {
   GetClusterMapResult: { cluster: [null, "DescribeClusterResult"], nodes: [[], "NodeFigures"], encrypted: [!1], checks: [[], "ProductionCheck"] },
   ListQueueFiguresResult: { queues: [[], "QueueFigures"], matching: [0] },
   GetSeriesResult: { queue: [null, "QueueFigures"], series: [null, "Series"], leaders: [[]], encrypted: [!1], clients: [[], "QueueClient"], pinned: [!1], movedMillis: [0], moveReason: [""] },
+  ListAccountsResult: { accounts: [[], "AccountFigures"], next: [""], countsCalls: [!1], incomplete: [!1] },
   ListDeniedRequestsResult: { requests: [[], "DeniedRequest"] },
   BrowseMessagesResult: { messages: [[], "BrowsedMessage"], lookedAt: [0], total: [0], next: [0], parts: [0], incomplete: [!1], activeParts: [[]], matches: [0] },
   TakeOutResult: { taken: [[]], skipped: [[], "SkippedMessage"] },
@@ -491,15 +492,16 @@ var SHAPES = {
   CloudwatchDescribeAlarmsResult: { CompositeAlarms: [[], "CloudwatchOmitted"], MetricAlarms: [[], "CloudwatchMetricAlarm"], LogAlarms: [[], "CloudwatchOmitted"] },
   CloudwatchDescribeAlarmHistoryResult: { AlarmHistoryItems: [[], "CloudwatchAlarmHistoryItem"] },
   Condition: { name: [""], severity: ["WELL"], about: [""], sinceMillis: [0], sentence: [""], advice: [""], resourceArn: [""], repeatedCause: [!1] },
-  QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1], pause: [null, "Pause"] },
-  Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1], resources: [{}] },
+  QueueFigures: { name: [""], unknown: [!1], visible: [0], inFlight: [0], delayed: [0], oldestSeconds: [0], retentionSeconds: [0], sent: [0], received: [0], deleted: [0], severity: ["WELL"], reasons: [[], "CareReason"], deadLetterQueue: [""], maxReceives: [0], deadLetters: [0], takesDeadLetters: [!1], partitions: [[]], lastHour: [[]], denied: [!1], onlyForSubscriptions: [!1], expired: [0], forSubscriptions: [!1], pause: [null, "Pause"], account: [""], accountName: [""] },
+  Totals: { nodes: [0], nodesAnswering: [0], zones: [0], partitions: [0], partitionsLed: [0], diskFreePercent: [0], queues: [0], topics: [0], messages: [0], sent: [0], received: [0], deleted: [0], catalogueLed: [!1], resources: [{}], otherAccounts: [0], otherQueues: [0], otherMessages: [0] },
   Series: { firstMillis: [0], stepMillis: [0], visible: [[]], inFlight: [[]], oldestSeconds: [[]], sent: [[]], received: [[]], deleted: [[]], gaps: [[]] },
   RunningMove: { queue: [""], moved: [0], toMove: [0] },
-  Place: { arn: [""], kind: ["QUEUE"], name: [""], gone: [!1], severity: ["WELL"], note: [""], noun: [""], alert: [""], advice: [""] },
+  Place: { arn: [""], kind: ["QUEUE"], name: [""], gone: [!1], severity: ["WELL"], note: [""], noun: [""], alert: [""], advice: [""], account: [""], accountName: [""] },
   DescribeClusterResult: { nodeId: [""], version: [""], nodes: [[], "Node"], partitions: [[], "Partition"], settings: [null, "ClusterSettings"], backups: [null, "BackupStatus"], logReaders: [[], "LogReader"], pendingLogic: [0], pendingFeatures: [[]], partitionsLackingReplicas: [[]] },
   NodeFigures: { id: [""], ready: [!1], reason: [""], version: [""], diskFreeBytes: [0], diskSizeBytes: [0], awaySinceMillis: [0], drainRefusal: [""], heapUsedBytes: [0], heapMaxBytes: [0], indexBytes: [0], indexLimitBytes: [0], cpuPercent: [0], processors: [0], uptimeSeconds: [0], connections: [0], httpPort: [0], tls: [!1] },
   ProductionCheck: { name: [""], passed: [!1], detail: [""], fix: [""] },
   QueueClient: { consumer: [!1], principal: [""], accessKey: [""], address: [""], userAgent: [""], requests: [0], lastMillis: [0], node: [""] },
+  AccountFigures: { account: [null, "Account"], severity: ["WELL"], sentence: [""], queues: [0], messages: [0], resources: [0], queueBytes: [0], streamBytes: [0], requests: [0], throttled: [0], recentRequests: [0], recentRequestBytes: [0], recentThrottled: [0], own: [!1], removed: [!1] },
   DeniedRequest: { principal: [""], accessKey: [""], address: [""], action: [""], resource: [""], reason: [""], enforced: [!1], count: [0], lastMillis: [0], node: [""] },
   BrowsedMessage: { peeked: [null, "PeekedMessage"], sizeBytes: [0], topicArn: [""] },
   SkippedMessage: { number: [0], why: [""], tryAgain: [!1] },
@@ -538,18 +540,18 @@ var SHAPES = {
   Partition: { number: [0], leader: [""], term: [0], replicas: [[], "Replica"], queues: [0], move: [null, "Move"], traffic: [null, "PartitionTraffic"] },
   BackupStatus: { newest: [null, "CompletedBackup"], maxAgeSeconds: [0], paused: [!1], sets: [[], "KeptBackups"] },
   LogReader: { name: [""], cursor: [""], markMillis: [0], behindMillis: [0], gapMillis: [0] },
+  Account: { id: [""], name: [""], maxBytes: [0], callsPerSecond: [0], bytesPerSecond: [0], maxStreamBytes: [0], maxResources: [0] },
   PeekedMessage: { message: [null, "SqsMessage"], number: [0], state: ["STATE_UNSPECIFIED"], hiddenMillis: [0] },
   BroadcastFigures: { messageId: [""], publishedMillis: [0], delivered: [0], waiting: [0], failed: [0], retried: [0], filtered: [0], finished: [!1], paused: [!1] },
   ShardLag: { shardId: [""], state: ["NO_POSITION"], owner: [""] },
   ConnectorStatus: { severity: ["WELL"], state: [""], lastError: [""], lastErrorMillis: [0], lastDeliveryMillis: [0], totals: [{}], reason: [""], failures: [[], "DeliveryFailure"] },
   ResourceRoute: { source: [""], condition: [""], target: [""], deadLetterQueue: [""], schedules: [0], paused: [!1] },
-  Account: { id: [""], name: [""] },
   Policy: { account: [""], name: [""], document: [""] },
   Group: { account: [""], name: [""], policies: [[]] },
-  User: { account: [""], name: [""], path: [""], groups: [[]], policies: [[]], boundary: [""], tags: [{}], service: [""], bytesPerSecond: [0], id: [""] },
-  Role: { account: [""], name: [""], path: [""], trust: [""], policies: [[]], boundary: [""], longestSeconds: [0], id: [""] },
+  User: { account: [""], name: [""], path: [""], groups: [[]], policies: [[]], boundary: [""], tags: [{}], service: [""], callsPerSecond: [0], bytesPerSecond: [0], id: [""] },
+  Role: { account: [""], name: [""], path: [""], trust: [""], policies: [[]], boundary: [""], longestSeconds: [0], id: [""], callsPerSecond: [0], bytesPerSecond: [0] },
   IdentityProvider: { name: [""], issuer: [""], audiences: [[]], keys: [""] },
-  AccessKey: { id: [""], account: [""], user: [""], secret: [""], disabled: [!1], made: [0], bytesPerSecond: [0], lastUsed: [0] },
+  AccessKey: { id: [""], account: [""], user: [""], secret: [""], disabled: [!1], made: [0], callsPerSecond: [0], bytesPerSecond: [0], lastUsed: [0] },
   LinksLink: { name: [""], kind: ["KIND_UNSPECIFIED"], queue: [""], remote: [""], remoteQueue: [""], paused: [!1] },
   TraceEvent: { millis: [0], state: ["UNKNOWN"], location: [""], reason: [""] },
   DeliveryFailure: { sender: [""], target: [""], reason: [""], outcome: ["RETRYING"], failedMillis: [0], dueMillis: [0], resolved: [!1] },
@@ -596,13 +598,16 @@ var ApiError = class extends Error {
 function asApiError(thrown) {
   return thrown instanceof ApiError ? thrown : new ApiError("", thrown instanceof Error ? thrown.message : String(thrown), 400);
 }
-var silentSinceMillis = cell(0), doubts = cell(0);
+var chosenAccount = new URLSearchParams(globalThis.location?.search).get("account") ?? "", silentSinceMillis = cell(0), doubts = cell(0);
 async function call(operation, request, signal) {
   let askedMillis = Date.now(), response, answer;
   try {
     response = await fetch(`api/${operation}`, {
       method: "POST",
-      headers: { "Content-Type": "application/json" },
+      headers: {
+        "Content-Type": "application/json",
+        ...chosenAccount && { "tern-account": encodeURIComponent(chosenAccount) }
+      },
       body: JSON.stringify(request),
       signal
     });
@@ -713,6 +718,7 @@ var RING = "M8 1.75a6.25 6.25 0 1 0 0 12.5 6.25 6.25 0 0 0 0-12.5", PATHS = {
   connector: "M6 1.5v3M10 1.5v3M3.5 4.5h9V7a4.5 4.5 0 0 1-9 0zM8 11.5v3",
   topology: "M1.5 6h4v4h-4zM10.5 2h4v4h-4zM10.5 10h4v4h-4zM5.5 8H8M10.5 4H8v8h2.5",
   cluster: "M2 2.5h12v4.5H2zM2 9h12v4.5H2zM4.5 4.75h.5M4.5 11.25h.5",
+  accounts: "M2 2h5v5H2zM9 2h5v5H9zM2 9h5v5H2zM9 9h5v5H9z",
   message: "M2 3.5h12v9H2zM2 4.5l6 4.5 6-4.5",
   search: "M7 2.5a4.5 4.5 0 1 0 0 9 4.5 4.5 0 0 0 0-9M10.5 10.5l3.5 3.5",
   plus: "M8 3v10M3 8h10",
@@ -844,7 +850,7 @@ var NO_SESSION = {
   ready: !1,
   reason: "",
   lacksMailServer: !1
-}, session = { ...NO_SESSION }, clusterName = () => session.clusterName || location.host, queueUrl = (name) => `${session.awsUrl}/${session.account}/${name}`, queueArn = (name) => `arn:aws:sqs:${session.region}:${session.account}:${name}`, topicArn = (name) => `arn:aws:sns:${session.region}:${session.account}:${name}`, streamArn = (name) => `arn:aws:kinesis:${session.region}:${session.account}:stream/${name}`;
+}, session = { ...NO_SESSION }, accounts = { home: "" }, accountLabel = ({ id, name }) => visible(name ? `${name} (${id})` : id), clusterName = () => session.clusterName || location.host, queueUrl = (name) => `${session.awsUrl}/${session.account}/${name}`, queueArn = (name) => `arn:aws:sqs:${session.region}:${session.account}:${name}`, topicArn = (name) => `arn:aws:sns:${session.region}:${session.account}:${name}`, streamArn = (name) => `arn:aws:kinesis:${session.region}:${session.account}:stream/${name}`;
 function isOwn(arn) {
   let [, , service, region, account] = arn.split(":");
   return account === session.account && (service === "sqs" || !region || region === session.region);
@@ -1076,7 +1082,11 @@ function Dialog({
                 a3("h2", { children: visible(title) }),
                 a3("p", { class: "hint", children: [
                   "Cluster ",
-                  clusterName()
+                  clusterName(),
+                  accounts.visited && a3("strong", { children: [
+                    ", account ",
+                    accountLabel(accounts.visited)
+                  ] })
                 ] })
               ] }),
               a3(Button, { kind: "quiet", icon: "close", label: "Close", onClick: onClose })
@@ -1207,7 +1217,8 @@ function MenuItem(props) {
 
 function Page({ title, parent, about, actions, children }) {
   return y2(() => {
-    document.title = [visible(title), session.clusterName, "Tern"].filter(Boolean).join(" · ");
+    let account = accounts.visited?.name || accounts.visited?.id || "";
+    document.title = [visible(title), visible(account), session.clusterName, "Tern"].filter(Boolean).join(" · ");
   }, [title]), a3("div", { class: "page stack", children: [
     a3("header", { class: "page-head", children: [
       a3("div", { class: "row", children: [
@@ -1281,7 +1292,7 @@ function parseRoute(hash) {
     return { path: [path], params };
   }
 }
-var queueHref = (name, tab, params) => href(tab ? ["queues", name, tab] : ["queues", name], params), topicHref = (name, params) => href(["topics", name], params), streamHref = (name, tab, params) => href(tab ? ["streams", name, tab] : ["streams", name], params), topologyHref = (aroundArn) => href(["topology"], { around: aroundArn }), pageOf = (text) => /^\d{1,6}$/.test(text ?? "") ? Number(text) : 0;
+var queueHref = (name, tab, params) => href(tab ? ["queues", name, tab] : ["queues", name], params), topicHref = (name, params) => href(["topics", name], params), streamHref = (name, tab, params) => href(tab ? ["streams", name, tab] : ["streams", name], params), accountHref = (account, view = "#/") => `./${account && `?${new URLSearchParams({ account })}`}${view}`, topologyHref = (aroundArn) => href(["topology"], { around: aroundArn }), pageOf = (text) => /^\d{1,6}$/.test(text ?? "") ? Number(text) : 0;
 
 var route = cell(parseRoute(location.hash));
 addEventListener("hashchange", () => route.set(parseRoute(location.hash)));
@@ -1367,9 +1378,10 @@ var signOut = () => call("SignOut", {}).then(
   (thrown) => announce(`Sign-out failed. ${asApiError(thrown).message}`)
 );
 function Bar({ overview, onOpen }) {
-  let isPaused = useCell(paused);
+  let isPaused = useCell(paused), { visited } = accounts;
   return a3("header", { class: "bar", children: [
-    a3("strong", { class: "cut", children: clusterName() }),
+    a3("strong", { class: classes("cut", visited && "hide-narrow"), children: clusterName() }),
+    visited && a3("strong", { class: "cut bar-account", title: `Account ${visited.id}`, children: a3(Text, { children: visited.name || visited.id }) }),
     a3(Health, { overview }),
     session.mode !== "read-write" && a3("span", { class: "hide-narrow", children: a3(Badge, { children: session.mode === "read-only" ? "Read-only" : "Metrics only" }) }),
     a3("button", { type: "button", class: "button bar-search", "aria-label": "Search", onClick: () => onOpen("palette"), children: [
@@ -1394,7 +1406,7 @@ function Bar({ overview, onOpen }) {
       a3("p", { class: "muted", children: [
         session.name,
         ", account ",
-        session.account
+        accounts.home
       ] }),
       a3(MenuItem, { icon: "lock", onClick: signOut, children: "Sign out" })
     ] })
@@ -1417,6 +1429,7 @@ var PLACES = [
     key: "p",
     needs: ["sqs:ListQueues", "sns:ListSubscriptions"]
   },
+  { path: "accounts", label: "Accounts", icon: "accounts", key: "e", needs: [] },
   { path: "cluster", label: "Cluster", icon: "cluster", key: "c", needs: ["tern:DescribeCluster"] },
   { path: "links", label: "Links", icon: "link", key: "l", needs: ["tern:DescribeLinks"] },
   { path: "access", label: "Access", icon: "lock", key: "a", needs: ["tern:DescribeAccess"] },
@@ -1513,6 +1526,22 @@ function listenToKeys(open) {
   return addEventListener("keydown", pressed), () => removeEventListener("keydown", pressed);
 }
 
+function OtherAccounts({ totals, what, unlinked }) {
+  if (!totals?.otherAccounts) return null;
+  let others = plural(totals.otherAccounts, "other account");
+  return a3("p", { class: "hint", children: [
+    what,
+    " leaves out ",
+    unlinked ? others : a3("a", { href: "#/accounts", children: others }),
+    ", with",
+    " ",
+    plural(totals.otherQueues, "queue"),
+    " and ",
+    plural(totals.otherMessages, "message"),
+    "."
+  ] });
+}
+
 var PAGES = {
   sqs: ["queue", queueHref],
   sns: ["topic", topicHref],
@@ -1569,7 +1598,7 @@ function useEntries(contains, places) {
   );
   return UUID.test(contains) && entries.push(link("message", `Trace message ${contains}`, "", href(["trace", contains]))), contains && may.known && !may("sqs:ListQueues") && entries.push(link("queue", contains, "Queue", queueHref(contains))), { entries, loading: !may.known || queues.loading || listed.loading || schedules.loading && !entries[0] };
 }
-function Palette({ places, onClose }) {
+function Palette({ places, totals, onClose }) {
   let [text, setText] = s2(""), [position, setPosition] = s2(0), [entered, setEntered] = s2(!1), { entries, loading } = useEntries(text.trim(), places), at = Math.min(position, entries.length - 1);
   function choose(entry) {
     onClose(), entry.run();
@@ -1628,6 +1657,7 @@ function Palette({ places, onClose }) {
           },
           each
         )) }),
+        text && a3(OtherAccounts, { totals, what: "This search", unlinked: !0 }),
         a3("p", { class: "hint", children: at < 0 && !loading ? "No results." : "↑ ↓ to select · Enter to open · Esc to close" })
       ]
     }
@@ -1691,6 +1721,24 @@ function SignIn({ ended }) {
     a3("code", { children: "--tls-admin" }),
     ", use a proxy with TLS, or open the console at localhost through a tunnel."
   ] }) });
+}
+function NoEntry({ poll }) {
+  return a3(
+    Porch,
+    {
+      title: "You cannot open this account",
+      hint: "To work in another account, you need tern:ActInAccount for it, and sqs:ListQueues.",
+      children: [
+        a3("p", { children: [
+          "The address is for the account ",
+          a3(Text, { children: chosenAccount }),
+          "."
+        ] }),
+        a3(ErrorNotice, { error: poll.error }),
+        a3(Button, { kind: "primary", href: accountHref("", "#/accounts"), children: "Back to your own account" })
+      ]
+    }
+  );
 }
 function Waiting({ poll }) {
   return useLoad("again", async () => poll.refresh()), a3(
@@ -2437,7 +2485,14 @@ var FIGURES = {
   }
 };
 
-var DAY_MILLIS = 864e5, STREAMS_MILLIS = 15e3, STREAMS_SHOWN = 10, problemHref = ({ kind, gone, arn, name }) => gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : troubleHref(arn), quietUntil = remembered("quiet", {}), troubles = (queue, as) => queue.reasons.map(({ rule, severity }) => `${session.clusterName} ${queueArn(queue.name)} ${rule} ${as ?? severity}`);
+var DAY_MILLIS = 864e5, STREAMS_MILLIS = 15e3, STREAMS_SHOWN = 10;
+function problemHref({ kind, gone, arn, name, account }, stuck) {
+  let place = gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : troubleHref(arn), view = stuck ? messagesHref(name, stuck) : place;
+  return account ? accountHref(account, view) : view;
+}
+var queueOf = (place, care) => care.find(({ name, account }) => place.kind === "QUEUE" && name === place.name && account === place.account), problemKey = ({ account, arn, name }) => `${account} ${arn} ${name}`, quietUntil = remembered("quiet", {}), troubles = (queue, as) => queue.reasons.map(
+  ({ rule, severity }) => `${session.clusterName} ${queue.account}${queueArn(queue.name)} ${rule} ${as ?? severity}`
+);
 function quiet(queue) {
   let kept = Object.entries(quietUntil.get()).filter(([, until]) => until > Date.now()), added = [...troubles(queue), ...troubles(queue, "LOOK")].map((trouble) => [trouble, Date.now() + DAY_MILLIS]);
   quietUntil.set(Object.fromEntries([...kept, ...added])), announce(`${queue.name} is snoozed for 1 day in this browser, unless its status gets worse.`);
@@ -2464,8 +2519,8 @@ function Care({ overview }) {
   let until = useCell(quietUntil), [redriving, setRedriving] = s2(), total = overview.problemsTotal, problems = overview.problems.map(
     (place) => ({
       ...place,
-      key: place.arn + place.name,
-      queue: overview.care.find(({ name }) => place.kind === "QUEUE" && name === place.name)
+      key: problemKey(place),
+      queue: queueOf(place, overview.care)
     })
   ), loud = problems.filter(
     ({ queue }) => !queue?.reasons.length || troubles(queue).some((trouble) => (until[trouble] ?? 0) < Date.now())
@@ -2505,24 +2560,31 @@ function Care({ overview }) {
   ] });
 }
 function Why({ problem }) {
-  let { name, severity, note } = problem;
+  let { name, severity, note, account, accountName } = problem;
   return a3("div", { class: "overview-why", children: [
     a3(Status, { severity }),
     a3("div", { children: [
       a3("a", { class: "name", href: problemHref(problem), children: a3(Text, { children: name }) }),
+      account && a3("span", { class: "muted", children: [
+        " in the account ",
+        accountLabel({ id: account, name: accountName })
+      ] }),
       a3("p", { class: "muted", children: sentence(withOwnTimes(note)) }),
       a3(Group, { reason: messageReason(problem.queue?.reasons) })
     ] })
   ] });
 }
-function Acts({ queue, onRedrive }) {
+function OwnActs({ queue, onRedrive }) {
   let may = useQueueRights(queue.name), stuck = messageReason(queue.reasons);
+  return a3("span", { class: "row hide-narrow", children: [
+    canRedrive(queue) && queue.visible > 0 && may("redrive") && a3(Button, { onClick: onRedrive, children: "Redrive" }),
+    may("look") && a3(Button, { href: messagesHref(queue.name, stuck), children: stuck ? "View message" : "View messages" })
+  ] });
+}
+function Acts({ queue, onRedrive }) {
   return a3("div", { class: "row", children: [
-    a3("span", { class: "row hide-narrow", children: [
-      canRedrive(queue) && queue.visible > 0 && may("redrive") && a3(Button, { onClick: onRedrive, children: "Redrive" }),
-      may("look") && a3(Button, { href: messagesHref(queue.name, stuck), children: stuck ? "View message" : "View messages" })
-    ] }),
-    a3(Menu, { icon: "more", label: `Actions for ${queue.name}`, children: a3(MenuItem, { icon: "pause", onClick: () => quiet(queue), children: "Snooze for 1 day" }) })
+    !queue.account && a3(OwnActs, { queue, onRedrive }),
+    a3(Menu, { icon: "more", label: `Actions for ${queue.name}${queue.account && ` in ${queue.account}`}`, children: a3(MenuItem, { icon: "pause", onClick: () => quiet(queue), children: "Snooze for 1 day" }) })
   ] });
 }
 function Busiest({ queues }) {
@@ -2579,6 +2641,7 @@ function Overview({ poll }) {
       a3(Care, { overview }),
       overview.moves.map((move) => a3(RunningRedrive, { move }, move.queue)),
       overview.totals && a3(Sums, { totals: overview.totals, incomplete: overview.incomplete }),
+      a3(OtherAccounts, { totals: overview.totals, what: "Each total and chart" }),
       overview.totals?.queues ? a3(Traffic, { overview }) : !overview.incomplete && a3(FirstQueue, {}),
       !!overview.totals?.resources.stream && a3(Streams, {})
     ] })
@@ -2593,7 +2656,7 @@ function Traffic({ overview }) {
 function Verdict({
   overview: { severity, sentence: sentence2, conditions: all, totals, incomplete, problems, care, aboutFirstProblem }
 }) {
-  let conditions = all.filter((each) => !each.repeatedCause), told = conditions.find((each) => each.sentence === sentence2), resource = told && hrefOf(told), page = LOSS_PAGES[told?.name ?? ""] ?? "cluster", first = aboutFirstProblem ? problems[0] : void 0, stuck = first?.kind === "QUEUE" && messageReason(care.find(({ name }) => name === first.name)?.reasons), names = [...new Set(conditions.map((condition) => condition.name))];
+  let conditions = all.filter((each) => !each.repeatedCause), told = conditions.find((each) => each.sentence === sentence2), resource = told && hrefOf(told), page = LOSS_PAGES[told?.name ?? ""] ?? "cluster", first = aboutFirstProblem ? problems[0] : void 0, stuck = first && messageReason(queueOf(first, care)?.reasons), names = [...new Set(conditions.map((condition) => condition.name))];
   return a3("section", { class: `card overview-health ${TONES[severity]}`, "aria-label": "Health", children: [
     a3("div", { class: "verdict", children: [
       a3(Status, { severity }),
@@ -2602,7 +2665,7 @@ function Verdict({
         a3(Status, { severity: "WELL" }),
         " The cluster itself is healthy"
       ] }),
-      first && a3(Button, { small: !0, href: stuck ? messagesHref(first.name, stuck) : problemHref(first), children: [
+      first && a3(Button, { small: !0, href: problemHref(first, stuck), children: [
         "View ",
         stuck ? "message" : first.noun || (first.kind === "QUEUE" ? "queue" : "topic")
       ] }),
@@ -2655,7 +2718,14 @@ function Sums({ totals, incomplete }) {
         children: count(totals.queues)
       }
     ),
-    a3(Stat, { label: "Messages", note: incomplete ? `${count(totals.messages)} counted, others unknown` : "in all queues", children: incomplete ? "?" : count(totals.messages) }),
+    a3(
+      Stat,
+      {
+        label: "Messages",
+        note: incomplete ? `${count(totals.messages)} counted, others unknown` : totals.otherAccounts ? "in this account" : "in all queues",
+        children: incomplete ? "?" : count(totals.messages)
+      }
+    ),
     a3(
       Stat,
       {
@@ -3140,7 +3210,7 @@ function requestOf(params) {
     page: Math.max(0, Math.trunc(Number(params.page)) || 0)
   };
 }
-function Queues() {
+function Queues({ totals }) {
   let { params } = useRoute(), request = requestOf(params), poll = usePoll("ListQueueFigures", request, { keep: !0 }), may = useMay("", ["sqs:CreateQueue"]), [selected, setSelected] = s2([]), [asked, setAsked] = s2(), chosen = poll.data?.queues.filter((queue) => selected.includes(queue.name)) ?? [], selection = { keys: chosen.map((queue) => queue.name), onChange: setSelected }, narrowed = !!request.contains || request.kind !== "ALL" || request.page > 0;
   return poll.error?.status === 403 ? a3(NoListing, { title: "Queues" }) : a3(
     Page,
@@ -3171,6 +3241,7 @@ function Queues() {
             }
           )
         ] }),
+        a3(OtherAccounts, { totals, what: "This list" }),
         a3(Loaded, { poll, children: ({ queues, matching }) => a3(Card, { flush: !0, footer: matching > PAGE_ROWS && a3(Pager, { page: request.page, total: matching, onChange: turnTo }), children: a3(
           Table,
           {
@@ -3241,16 +3312,25 @@ function DeadLetters({ queue: { deadLetterQueue, deadLetters } }) {
   ] }) : a3("span", { class: "muted", children: "–" });
 }
 
-var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Push = lazy(async () => (await import("./topics.js")).Push), Streams2 = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), events = () => import("./events.js"), Schedules = lazy(async () => (await events()).Schedules), Schedule = lazy(async () => (await events()).Schedule), Buses = lazy(async () => (await events()).Buses), Bus = lazy(async () => (await events()).Bus), Rule = lazy(async () => (await events()).Rule), Alarms = lazy(async () => (await events()).Alarms), Alarm = lazy(async () => (await events()).Alarm), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Links2 = lazy(async () => (await import("./links.js")).Links), Trace = lazy(async () => (await import("./trace.js")).Trace), Audit = lazy(async () => (await import("./on-call.js")).Audit), DeletedQueues = lazy(async () => (await import("./on-call.js")).DeletedQueues), Cluster = lazy(async () => (await import("./cluster.js")).Cluster);
+var Topics = lazy(async () => (await import("./topics.js")).Topics), Topic = lazy(async () => (await import("./topics.js")).Topic), Push = lazy(async () => (await import("./topics.js")).Push), Streams2 = lazy(async () => (await import("./streams.js")).Streams), Stream = lazy(async () => (await import("./streams.js")).Stream), events = () => import("./events.js"), Schedules = lazy(async () => (await events()).Schedules), Schedule = lazy(async () => (await events()).Schedule), Buses = lazy(async () => (await events()).Buses), Bus = lazy(async () => (await events()).Bus), Rule = lazy(async () => (await events()).Rule), Alarms = lazy(async () => (await events()).Alarms), Alarm = lazy(async () => (await events()).Alarm), Connectors = lazy(async () => (await import("./connectors.js")).Connectors), Topology = lazy(async () => (await import("./topology.js")).Topology), Access2 = lazy(async () => (await import("./access.js")).Access), Accounts = lazy(async () => (await import("./accounts.js")).Accounts), Links2 = lazy(async () => (await import("./links.js")).Links), Trace = lazy(async () => (await import("./trace.js")).Trace), Audit = lazy(async () => (await import("./on-call.js")).Audit), DeletedQueues = lazy(async () => (await import("./on-call.js")).DeletedQueues), Cluster = lazy(async () => (await import("./cluster.js")).Cluster), OF_CLUSTER = ["accounts", "cluster", "links", "access"];
 function Screen({ path: [place, name, tab], overview }) {
   let [thrown, retry] = b((error) => reportError(error));
   if (thrown)
     return a3(Page, { title: "Something went wrong", children: a3(ErrorNotice, { error: asApiError(thrown), retry }) });
+  if (accounts.visited && place && OF_CLUSTER.includes(place))
+    return a3(Page, { title: capitalized(place), children: a3(Card, { children: a3(
+      Empty,
+      {
+        icon: "cluster",
+        title: "This page is about the whole cluster",
+        actions: a3(Button, { href: accountHref("", hrefWith({})), children: "Open it in your own account" })
+      }
+    ) }) });
   switch (place) {
     case void 0:
       return a3(Overview, { poll: overview });
     case "queues":
-      return name ? a3(Queue, { name, tab }) : a3(Queues, {});
+      return name ? a3(Queue, { name, tab }) : a3(Queues, { totals: overview.data?.totals });
     case "deleted-queues":
       return a3(DeletedQueues, {});
     case "audit":
@@ -3273,10 +3353,12 @@ function Screen({ path: [place, name, tab], overview }) {
       return a3(Topology, { overview: overview.data });
     case "cluster":
       return a3(Cluster, {});
+    case "accounts":
+      return a3(Accounts, {});
     case "links":
       return a3(Links2, {});
     case "trace":
-      return a3(Trace, { id: name });
+      return a3(Trace, { id: name, totals: overview.data?.totals });
     case "access":
       return a3(Access2, { tab: name });
     default:
@@ -3302,7 +3384,11 @@ function Frame() {
     PLACES.flatMap((place) => place.needs)
   ), listed = usePoll("ListResources", session.closed ? { connectorsOnly: !0, withoutStatus: !0 } : void 0, {
     everyMillis: 0
-  }), lists = (noun) => !session.closed || listed.data?.types.some((type) => type.mayList && (noun ? type.noun === noun : type.hasWork)), byType = { connectors: !!lists(), buses: !!lists("rule") }, places = PLACES.filter((place) => !may.known || (byType[place.path] ?? may(...place.needs))), main = _2(null), screen = path.slice(0, path[0] === "schedules" || path[0] === "buses" ? 3 : 2).join("/"), former = _2(screen);
+  }), lists = (noun) => !session.closed || listed.data?.types.some((type) => type.mayList && (noun ? type.noun === noun : type.hasWork)), byType = {
+    connectors: !!lists(),
+    buses: !!lists("rule"),
+    accounts: may("sqs:ListQueues") || may("tern:DescribeCluster")
+  }, places = PLACES.filter((place) => !may.known || (byType[place.path] ?? may(...place.needs))), main = _2(null), screen = path.slice(0, path[0] === "schedules" || path[0] === "buses" ? 3 : 2).join("/"), former = _2(screen);
   useCell(utc), d2(() => listenToKeys(setOverlay), []), d2(() => {
     former.current !== screen && (former.current = screen, main.current?.focus({ preventScroll: !0 }), scrollTo(0, 0));
   }, [screen]);
@@ -3322,10 +3408,21 @@ function Frame() {
     ] }),
     a3(Bar, { overview, onOpen: setOverlay }),
     a3("main", { ref: main, class: "stack", tabIndex: -1, children: [
+      accounts.visited && a3(
+        Notice,
+        {
+          actions: a3(Button, { small: !0, href: accountHref("", "#/accounts"), children: "Leave account" }),
+          children: [
+            "You are working in the account ",
+            a3("strong", { children: accountLabel(accounts.visited) }),
+            ". The cluster's own problems are not shown here."
+          ]
+        }
+      ),
       a3(Freshness, {}),
       a3(Screen, { path, overview }, screen)
     ] }),
-    overlay === "palette" && a3(Palette, { places, onClose: close }),
+    overlay === "palette" && a3(Palette, { places, totals: overview.data?.totals, onClose: close }),
     overlay === "help" && a3(Help, { onClose: close }),
     a3(Toast, {})
   ] });
@@ -3397,11 +3494,23 @@ function Console() {
       let answer = await call("GetSession", {}, signal);
       if (answer.ready) setEntered(!0);
       else if (entered) throw new ApiError("NotReady", answer.reason ?? "", 503);
-      return Object.assign(session, NO_SESSION, answer), session;
+      return accounts.home = answer.account ?? "", Object.assign(session, NO_SESSION, answer, { account: accounts.visited?.id ?? accounts.home }), session;
     },
     { everyMillis: 0, keep: !0 }
   );
-  return !poll.data && !poll.error ? a3(Loading, {}) : entered ? (wasSignedIn.current ||= session.signedIn, session.closed && !session.signedIn ? a3(SignIn, { ended: wasSignedIn.current }) : a3(Frame, {}, `${session.account} ${session.name}`)) : a3(Waiting, { poll });
+  return !poll.data && !poll.error ? a3(Loading, {}) : entered ? (wasSignedIn.current ||= session.signedIn, session.closed && !session.signedIn ? a3(SignIn, { ended: wasSignedIn.current }) : a3(chosenAccount ? Visit : Frame, {}, `${accounts.home} ${session.name}`)) : a3(Waiting, { poll });
+}
+function Visit() {
+  let poll = useLoad(
+    chosenAccount,
+    async (signal) => {
+      let { accounts: found, next } = await call("ListAccounts", {}, signal), isHome = next || found.some(({ account }) => account?.id === accounts.home);
+      if (accounts.visited = isHome ? void 0 : found[0]?.account, session.account = accounts.visited?.id ?? accounts.home, found.length === 0) throw new ApiError("", "The node does not list this account.", 400);
+      return !0;
+    },
+    { everyMillis: 0 }
+  );
+  return poll.error && (!poll.data || poll.error.status === 403) ? a3(NoEntry, { poll }) : poll.data ? a3(Frame, {}) : a3(Loading, {});
 }
 
 var applyTheme = () => document.documentElement.setAttribute("data-theme", theme.get());
@@ -3446,6 +3555,7 @@ export {
   sentence,
   capitalized,
   session,
+  accounts,
   queueUrl,
   queueArn,
   topicArn,
@@ -3490,6 +3600,7 @@ export {
   queueHref,
   topicHref,
   streamHref,
+  accountHref,
   topologyHref,
   pageOf,
   useRoute,
@@ -3500,6 +3611,7 @@ export {
   PAGE_ROWS,
   Pager,
   pager,
+  OtherAccounts,
   endOf,
   resourceHref,
   typeOf,
@@ -3523,6 +3635,7 @@ export {
   exactly,
   AttributeField,
   ReceivesField,
+  problemKey,
   Why,
   RecordDialog,
   principalName,

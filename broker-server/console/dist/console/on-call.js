@@ -22,6 +22,7 @@ import {
   Time,
   TypeNameDialog,
   a,
+  accounts,
   call,
   dateTime,
   go,
@@ -118,7 +119,11 @@ var FILTERS = [
   ["resource", "Resource"],
   ["user", "User or access key"],
   ["operation", "Operation"]
-], short = (arn) => arn.startsWith("arn:") ? arn.split(":").slice(5).join(":") : arn;
+];
+function short(arn) {
+  let [start, , , , account, ...rest] = arn.split(":");
+  return start !== "arn" ? arn : rest.join(":") + (account && account !== session.account ? ` (account ${account})` : "");
+}
 function Audit() {
   let { params } = useRoute(), { resource, user, operation } = params, from = Number(params.from) || 0;
   async function load(signal) {
@@ -130,7 +135,7 @@ function Audit() {
     return { events, next: beyond };
   }
   let poll = useLoad(JSON.stringify([resource, user, operation, from]), load, { keep: !0, everyMillis: 0 });
-  return a(Page, { title: "Audit", about: "the cluster's recent changes", children: [
+  return a(Page, { title: "Audit", about: `the ${accounts.visited ? "account" : "cluster"}'s recent changes`, children: [
     a("div", { class: "row", children: [
       FILTERS.map(([name, label]) => a(
         SearchField,

@@ -24,6 +24,7 @@ import {
   lazy,
   nameOf,
   plural,
+  problemKey,
   queueArn,
   resourceHref,
   s,
@@ -194,7 +195,7 @@ function Care({ overview: { problems, problemsTotal: total } }) {
       title: "Needs attention",
       about: count(total),
       actions: problems.length > few && a(Button, { small: !0, onClick: () => setAll(!all), children: all ? "Show less" : "Show all" }),
-      children: shown.length > 0 && a("ul", { class: "topo-care", children: shown.map((problem) => a("li", { children: a(Why, { problem }) }, problem.arn + problem.name)) })
+      children: shown.length > 0 && a("ul", { class: "topo-care", children: shown.map((problem) => a("li", { children: a(Why, { problem }) }, problemKey(problem))) })
     }
   );
 }

@@ -6,6 +6,7 @@ import {
   Empty,
   Loaded,
   Notice,
+  OtherAccounts,
   Page,
   Progress,
   Table,
@@ -130,7 +131,7 @@ function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicAr
     !recorded && a("p", { class: "hint", children: "Copies that are gone appear only if they were recorded. Start a recording in the More menu of a queue or topic." })
   ] });
 }
-function Trace({ id = "" }) {
+function Trace({ id = "", totals }) {
   let poll = useTrace(id), eventId = poll.data?.eventId;
   return a(
     Page,
@@ -150,7 +151,8 @@ function Trace({ id = "" }) {
             ]
           }
         ),
-        a(Loaded, { poll, children: (result) => a(Found, { ...result }) })
+        a(Loaded, { poll, children: (result) => a(Found, { ...result }) }),
+        a(OtherAccounts, { totals, what: "This search" })
       ]
     }
   );

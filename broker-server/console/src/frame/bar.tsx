@@ -2,10 +2,10 @@
 import { announce } from "../act";
 import { asApiError, call, type GetOverviewResult } from "../api";
 import { useCell } from "../cell";
-import { Badge, Button, Icon, Menu, MenuItem, Status, TONES, WORDS } from "../parts";
+import { Badge, Button, classes, Icon, Menu, MenuItem, Status, Text, TONES, WORDS } from "../parts";
 import { type Poll, paused } from "../poll";
 import { switchTheme, utc } from "../preferences";
-import { clusterName, session } from "../session";
+import { accounts, clusterName, session } from "../session";
 import type { Overlay } from "./keys";
 
 function Health({ overview: { data, error } }: { overview: Poll<GetOverviewResult> }) {
@@ -32,9 +32,15 @@ const signOut = () =>
 
 export function Bar({ overview, onOpen }: { overview: Poll<GetOverviewResult>; onOpen(overlay: Overlay): void }) {
   const isPaused = useCell(paused);
+  const { visited } = accounts;
   return (
     <header class="bar">
-      <strong class="cut">{clusterName()}</strong>
+      <strong class={classes("cut", visited && "hide-narrow")}>{clusterName()}</strong>
+      {visited && (
+        <strong class="cut bar-account" title={`Account ${visited.id}`}>
+          <Text>{visited.name || visited.id}</Text>
+        </strong>
+      )}
       <Health overview={overview} />
       {session.mode !== "read-write" && (
         <span class="hide-narrow">
@@ -65,7 +71,7 @@ export function Bar({ overview, onOpen }: { overview: Poll<GetOverviewResult>; o
       {session.signedIn && (
         <Menu icon="user" label={`Signed in as ${session.name}`}>
           <p class="muted">
-            {session.name}, account {session.account}
+            {session.name}, account {accounts.home}
           </p>
           <MenuItem icon="lock" onClick={signOut}>
             Sign out

@@ -7,8 +7,8 @@ import { clock, visible } from "../format";
 import { Button, Icon, Menu, MenuItem, Notice } from "../parts";
 import { paused, refreshAll, usePoll } from "../poll";
 import { utc } from "../preferences";
-import { go, useRoute } from "../route";
-import { session, useMay } from "../session";
+import { accountHref, go, useRoute } from "../route";
+import { accountLabel, accounts, session, useMay } from "../session";
 import { Bar } from "./bar";
 import { Help } from "./help";
 import { listenToKeys, type Overlay } from "./keys";
@@ -38,7 +38,11 @@ export function Frame() {
   });
   const lists = (noun?: string) =>
     !session.closed || listed.data?.types.some((type) => type.mayList && (noun ? type.noun === noun : type.hasWork));
-  const byType: Record<string, boolean | undefined> = { connectors: !!lists(), buses: !!lists("rule") };
+  const byType: Record<string, boolean | undefined> = {
+    connectors: !!lists(),
+    buses: !!lists("rule"),
+    accounts: may("sqs:ListQueues") || may("tern:DescribeCluster"),
+  };
   const places = PLACES.filter((place) => !may.known || (byType[place.path] ?? may(...place.needs)));
   const main = useRef<HTMLElement>(null);
   const screen = path.slice(0, path[0] === "schedules" || path[0] === "buses" ? 3 : 2).join("/");
@@ -68,10 +72,22 @@ export function Frame() {
       </nav>
       <Bar overview={overview} onOpen={setOverlay} />
       <main ref={main} class="stack" tabIndex={-1}>
+        {accounts.visited && (
+          <Notice
+            actions={
+              <Button small href={accountHref("", "#/accounts")}>
+                Leave account
+              </Button>
+            }
+          >
+            You are working in the account <strong>{accountLabel(accounts.visited)}</strong>. The cluster's own problems
+            are not shown here.
+          </Notice>
+        )}
         <Freshness />
         <Screen key={screen} path={path} overview={overview} />
       </main>
-      {overlay === "palette" && <Palette places={places} onClose={close} />}
+      {overlay === "palette" && <Palette places={places} totals={overview.data?.totals} onClose={close} />}
       {overlay === "help" && <Help onClose={close} />}
       <Toast />
     </div>

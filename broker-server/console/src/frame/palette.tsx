@@ -1,11 +1,13 @@
 // One field that finds resources, messages, screens and actions.
 
 import { useEffect, useState } from "preact/hooks";
+import type { Totals } from "../api";
 import { capitalized, count, visible } from "../format";
 import { Icon, type IconName, useModal } from "../parts";
 import { paused, usePoll } from "../poll";
 import { switchTheme, utc } from "../preferences";
 import { go, href, queueHref } from "../route";
+import { OtherAccounts } from "../screens/accounts/others";
 import { endOf, resourceHref } from "../screens/connectors/model";
 import { useMay } from "../session";
 import type { Place } from "./places";
@@ -77,7 +79,7 @@ function useEntries(contains: string, places: Place[]) {
   return { entries, loading: !may.known || queues.loading || listed.loading || (schedules.loading && !entries[0]) };
 }
 
-export function Palette({ places, onClose }: { places: Place[]; onClose(): void }) {
+export function Palette({ places, totals, onClose }: { places: Place[]; totals?: Totals; onClose(): void }) {
   const [text, setText] = useState("");
   const [position, setPosition] = useState(0);
   const [entered, setEntered] = useState(false);
@@ -143,6 +145,7 @@ export function Palette({ places, onClose }: { places: Place[]; onClose(): void 
           </button>
         ))}
       </div>
+      {text && <OtherAccounts totals={totals} what="This search" unlinked />}
       <p class="hint">{at < 0 && !loading ? "No results." : "↑ ↓ to select · Enter to open · Esc to close"}</p>
     </dialog>
   );

@@ -15,6 +15,7 @@ export const PLACES = [
     key: "p",
     needs: ["sqs:ListQueues", "sns:ListSubscriptions"],
   },
+  { path: "accounts", label: "Accounts", icon: "accounts", key: "e", needs: [] },
   { path: "cluster", label: "Cluster", icon: "cluster", key: "c", needs: ["tern:DescribeCluster"] },
   { path: "links", label: "Links", icon: "link", key: "l", needs: ["tern:DescribeLinks"] },
   { path: "access", label: "Access", icon: "lock", key: "a", needs: ["tern:DescribeAccess"] },

@@ -2,9 +2,10 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useAct } from "../act";
-import { call, type Session } from "../api";
-import { Button, Code, ErrorNotice, Notice, TextField } from "../parts";
+import { call, chosenAccount, type Session } from "../api";
+import { Button, Code, ErrorNotice, Notice, Text, TextField } from "../parts";
 import { type Poll, useLoad } from "../poll";
+import { accountHref } from "../route";
 import { clusterName, session } from "../session";
 
 export function Brand() {
@@ -82,6 +83,23 @@ export function SignIn({ ended }: { ended: boolean }) {
           Sign in
         </Button>
       </form>
+    </Porch>
+  );
+}
+
+export function NoEntry({ poll }: { poll: Poll<unknown> }) {
+  return (
+    <Porch
+      title="You cannot open this account"
+      hint="To work in another account, you need tern:ActInAccount for it, and sqs:ListQueues."
+    >
+      <p>
+        The address is for the account <Text>{chosenAccount}</Text>.
+      </p>
+      <ErrorNotice error={poll.error} />
+      <Button kind="primary" href={accountHref("", "#/accounts")}>
+        Back to your own account
+      </Button>
     </Porch>
   );
 }

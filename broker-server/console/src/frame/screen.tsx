@@ -1,11 +1,14 @@
 // Which screen a path shows.
 import { useErrorBoundary } from "preact/hooks";
 import { asApiError, type GetOverviewResult } from "../api";
+import { capitalized } from "../format";
 import { Button, Card, Empty, ErrorNotice, lazy, Page } from "../parts";
 import type { Poll } from "../poll";
+import { accountHref, hrefWith } from "../route";
 import { Overview } from "../screens/overview/overview";
 import { Queue } from "../screens/queue/queue";
 import { Queues } from "../screens/queues/queues";
+import { accounts } from "../session";
 
 const Topics = lazy(async () => (await import("../screens/topics/topics.lazy")).Topics);
 const Topic = lazy(async () => (await import("../screens/topics/topics.lazy")).Topic);
@@ -23,11 +26,15 @@ const Alarm = lazy(async () => (await events()).Alarm);
 const Connectors = lazy(async () => (await import("../screens/connectors/connectors.lazy")).Connectors);
 const Topology = lazy(async () => (await import("../screens/topology/topology.lazy")).Topology);
 const Access = lazy(async () => (await import("../screens/access/access.lazy")).Access);
+const Accounts = lazy(async () => (await import("../screens/accounts/accounts.lazy")).Accounts);
 const Links = lazy(async () => (await import("../screens/links/links.lazy")).Links);
 const Trace = lazy(async () => (await import("../screens/trace/trace.lazy")).Trace);
 const Audit = lazy(async () => (await import("../screens/on-call/on-call.lazy")).Audit);
 const DeletedQueues = lazy(async () => (await import("../screens/on-call/on-call.lazy")).DeletedQueues);
 const Cluster = lazy(async () => (await import("../screens/cluster/cluster.lazy")).Cluster);
+
+/** These screens show the whole cluster, and would be mistaken for the account that an operator works in. */
+const OF_CLUSTER = ["accounts", "cluster", "links", "access"];
 
 export function Screen({ path: [place, name, tab], overview }: { path: string[]; overview: Poll<GetOverviewResult> }) {
   const [thrown, retry] = useErrorBoundary((error) => reportError(error));
@@ -37,11 +44,23 @@ export function Screen({ path: [place, name, tab], overview }: { path: string[];
         <ErrorNotice error={asApiError(thrown)} retry={retry} />
       </Page>
     );
+  if (accounts.visited && place && OF_CLUSTER.includes(place))
+    return (
+      <Page title={capitalized(place)}>
+        <Card>
+          <Empty
+            icon="cluster"
+            title="This page is about the whole cluster"
+            actions={<Button href={accountHref("", hrefWith({}))}>Open it in your own account</Button>}
+          />
+        </Card>
+      </Page>
+    );
   switch (place) {
     case undefined:
       return <Overview poll={overview} />;
     case "queues":
-      return name ? <Queue name={name} tab={tab} /> : <Queues />;
+      return name ? <Queue name={name} tab={tab} /> : <Queues totals={overview.data?.totals} />;
     case "deleted-queues":
       return <DeletedQueues />;
     case "audit":
@@ -65,10 +84,12 @@ export function Screen({ path: [place, name, tab], overview }: { path: string[];
       return <Topology overview={overview.data} />;
     case "cluster":
       return <Cluster />;
+    case "accounts":
+      return <Accounts />;
     case "links":
       return <Links />;
     case "trace":
-      return <Trace id={name} />;
+      return <Trace id={name} totals={overview.data?.totals} />;
     case "access":
       return <Access tab={name} />;
     default:

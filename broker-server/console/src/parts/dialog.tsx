@@ -1,9 +1,9 @@
-// Native dialogs, open as long as they are rendered. Each says which cluster it is about: people have two tabs open.
+// Native dialogs, open as long as they are rendered. Each says which cluster and account it is about: people have two tabs.
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useAct } from "../act";
 import { visible } from "../format";
-import { clusterName } from "../session";
+import { accountLabel, accounts, clusterName } from "../session";
 import { Button, classes } from "./button";
 import { TextField } from "./field";
 import { ErrorNotice } from "./states";
@@ -52,7 +52,10 @@ export function Dialog({
         <div class="dialog-head">
           <div>
             <h2>{visible(title)}</h2>
-            <p class="hint">Cluster {clusterName()}</p>
+            <p class="hint">
+              Cluster {clusterName()}
+              {accounts.visited && <strong>, account {accountLabel(accounts.visited)}</strong>}
+            </p>
           </div>
           <Button kind="quiet" icon="close" label="Close" onClick={onClose} />
         </div>

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { visible } from "../format";
-import { session } from "../session";
+import { accounts, session } from "../session";
 import { CopyButton, classes } from "./button";
 
 interface PageProps {
@@ -17,7 +17,8 @@ interface PageProps {
 
 export function Page({ title, parent, about, actions, children }: PageProps) {
   useEffect(() => {
-    document.title = [visible(title), session.clusterName, "Tern"].filter(Boolean).join(" · ");
+    const account = accounts.visited?.name || accounts.visited?.id || "";
+    document.title = [visible(title), visible(account), session.clusterName, "Tern"].filter(Boolean).join(" · ");
   }, [title]);
   return (
     <div class="page stack">

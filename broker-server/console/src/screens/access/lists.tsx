@@ -1,7 +1,7 @@
 // What the cluster has declared, as tables that can be searched.
 import { useState } from "preact/hooks";
 import type { AccessKey, Declaration, Group, IdentityProvider, Role, User } from "../../api";
-import { duration } from "../../format";
+import { bytes, count, duration } from "../../format";
 import { formatJson } from "../../json";
 import { Badge, Card, Code, type Column, Dialog, PAGE_ROWS, Pager, SearchField, Table, Text, Time } from "../../parts";
 
@@ -64,6 +64,15 @@ function names<R>(label: string, of: (row: R) => string[], hide?: "narrow"): Col
   return { label, kind: "wrap", hide, cell: (row) => <Text>{of(row).filter(Boolean).join(", ") || "–"}</Text> };
 }
 
+const RATE_LIMIT = names<User | Role>(
+  "Rate limit",
+  ({ callsPerSecond, bytesPerSecond }) => [
+    callsPerSecond ? `${count(callsPerSecond)} calls/s` : "",
+    bytesPerSecond ? `${bytes(bytesPerSecond)}/s` : "",
+  ],
+  "narrow",
+);
+
 /** A button that shows a JSON policy. */
 function Document({ title, text }: { title: string; text: string }) {
   const [open, setOpen] = useState(false);
@@ -94,6 +103,7 @@ export function Users({ declared: { users, groups, keys } }: Props) {
           names("Policies", (user) => user.policies),
           names("Groups", (user) => user.groups, "narrow"),
           names("Permissions boundary", (user) => [user.boundary], "narrow"),
+          RATE_LIMIT,
           {
             label: "Access keys",
             kind: "number",
@@ -145,6 +155,7 @@ export function Roles({ declared: { roles, providers } }: Props) {
           NAME,
           names("Policies", (role) => role.policies),
           { label: "Maximum session", hide: "narrow", cell: (role) => duration(role.longestSeconds || 3600) },
+          RATE_LIMIT,
           {
             label: "Trust policy",
             cell: (role) => <Document title={`Trust policy of ${role.name}`} text={role.trust} />,

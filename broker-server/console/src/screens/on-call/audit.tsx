@@ -4,6 +4,7 @@ import { dateTime } from "../../format";
 import { Button, Card, Empty, Loaded, PAGE_ROWS, Page, SearchField, Table, Text, Time } from "../../parts";
 import { useLoad } from "../../poll";
 import { setParams, useRoute } from "../../route";
+import { accounts, session } from "../../session";
 
 const FILTERS = [
   ["resource", "Resource"],
@@ -11,8 +12,12 @@ const FILTERS = [
   ["operation", "Operation"],
 ] as const;
 
-/** An ARN without its service, region and account. */
-const short = (arn: string) => (arn.startsWith("arn:") ? arn.split(":").slice(5).join(":") : arn);
+/** An ARN without its service and region, and without its account if that is the page's. */
+function short(arn: string) {
+  const [start, , , , account, ...rest] = arn.split(":");
+  if (start !== "arn") return arn;
+  return rest.join(":") + (account && account !== session.account ? ` (account ${account})` : "");
+}
 
 export function Audit() {
   const { params } = useRoute();
@@ -32,7 +37,7 @@ export function Audit() {
   }
   const poll = useLoad(JSON.stringify([resource, user, operation, from]), load, { keep: true, everyMillis: 0 });
   return (
-    <Page title="Audit" about="the cluster's recent changes">
+    <Page title="Audit" about={`the ${accounts.visited ? "account" : "cluster"}'s recent changes`}>
       <div class="row">
         {FILTERS.map(([name, label]) => (
           <SearchField

@@ -2,13 +2,13 @@
 
 import { useState } from "preact/hooks";
 import { announce } from "../../act";
-import type { GetOverviewResult, Place, QueueFigures } from "../../api";
+import type { CareReason, GetOverviewResult, Place, QueueFigures } from "../../api";
 import { remembered, useCell } from "../../cell";
 import { bytes, count, plural, sentence, withOwnTimes } from "../../format";
 import { Button, Card, type Column, Count, Menu, MenuItem, Sparkline, Status, Table, Text, TONES } from "../../parts";
 import { usePoll } from "../../poll";
-import { queueHref, streamHref, topologyHref } from "../../route";
-import { queueArn, session } from "../../session";
+import { accountHref, queueHref, streamHref, topologyHref } from "../../route";
+import { accountLabel, queueArn, session } from "../../session";
 import { troubleHref } from "../connectors/model";
 import { canRedrive, RedriveDialog } from "../queue/redrive";
 import { useQueueRights } from "../queue/rights";
@@ -21,13 +21,25 @@ const STREAMS_SHOWN = 10;
 
 type Problem = Place & { key: string; queue?: QueueFigures };
 
-export const problemHref = ({ kind, gone, arn, name }: Place) =>
-  gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : troubleHref(arn);
+/** Where a problem leads, in its own account. With a reason, that is the message which the reason is about. */
+export function problemHref({ kind, gone, arn, name, account }: Place, stuck?: CareReason) {
+  const place = gone ? topologyHref(arn) : kind === "QUEUE" ? queueHref(name) : troubleHref(arn);
+  const view = stuck ? messagesHref(name, stuck) : place;
+  return account ? accountHref(account, view) : view;
+}
+
+/** Queues of several accounts can have one name. */
+export const queueOf = (place: Place, care: QueueFigures[]) =>
+  care.find(({ name, account }) => place.kind === "QUEUE" && name === place.name && account === place.account);
+
+export const problemKey = ({ account, arn, name }: Place) => `${account} ${arn} ${name}`;
 
 /** Until when each trouble is kept out of the list. A new reason, or a worse one, is another trouble. */
 const quietUntil = remembered<Record<string, number>>("quiet", {});
 const troubles = (queue: QueueFigures, as?: "LOOK") =>
-  queue.reasons.map(({ rule, severity }) => `${session.clusterName} ${queueArn(queue.name)} ${rule} ${as ?? severity}`);
+  queue.reasons.map(
+    ({ rule, severity }) => `${session.clusterName} ${queue.account}${queueArn(queue.name)} ${rule} ${as ?? severity}`,
+  );
 
 function quiet(queue: QueueFigures) {
   const kept = Object.entries(quietUntil.get()).filter(([, until]) => until > Date.now());
@@ -62,8 +74,8 @@ export function Care({ overview }: { overview: GetOverviewResult }) {
   const problems = overview.problems.map(
     (place): Problem => ({
       ...place,
-      key: place.arn + place.name,
-      queue: overview.care.find(({ name }) => place.kind === "QUEUE" && name === place.name),
+      key: problemKey(place),
+      queue: queueOf(place, overview.care),
     }),
   );
   const loud = problems.filter(
@@ -113,7 +125,7 @@ export function Care({ overview }: { overview: GetOverviewResult }) {
 }
 
 export function Why({ problem }: { problem: Place & { queue?: QueueFigures } }) {
-  const { name, severity, note } = problem;
+  const { name, severity, note, account, accountName } = problem;
   return (
     <div class="overview-why">
       <Status severity={severity} />
@@ -121,6 +133,7 @@ export function Why({ problem }: { problem: Place & { queue?: QueueFigures } }) 
         <a class="name" href={problemHref(problem)}>
           <Text>{name}</Text>
         </a>
+        {account && <span class="muted"> in the account {accountLabel({ id: account, name: accountName })}</span>}
         <p class="muted">{sentence(withOwnTimes(note))}</p>
         <Group reason={messageReason(problem.queue?.reasons)} />
       </div>
@@ -128,18 +141,27 @@ export function Why({ problem }: { problem: Place & { queue?: QueueFigures } }) 
   );
 }
 
-function Acts({ queue, onRedrive }: { queue: QueueFigures; onRedrive(): void }) {
+type ActsProps = { queue: QueueFigures; onRedrive(): void };
+
+/** These act by name in the page's account, so they are not for the queue of another. */
+function OwnActs({ queue, onRedrive }: ActsProps) {
   const may = useQueueRights(queue.name);
   const stuck = messageReason(queue.reasons);
   return (
+    <span class="row hide-narrow">
+      {canRedrive(queue) && queue.visible > 0 && may("redrive") && <Button onClick={onRedrive}>Redrive</Button>}
+      {may("look") && (
+        <Button href={messagesHref(queue.name, stuck)}>{stuck ? "View message" : "View messages"}</Button>
+      )}
+    </span>
+  );
+}
+
+function Acts({ queue, onRedrive }: ActsProps) {
+  return (
     <div class="row">
-      <span class="row hide-narrow">
-        {canRedrive(queue) && queue.visible > 0 && may("redrive") && <Button onClick={onRedrive}>Redrive</Button>}
-        {may("look") && (
-          <Button href={messagesHref(queue.name, stuck)}>{stuck ? "View message" : "View messages"}</Button>
-        )}
-      </span>
-      <Menu icon="more" label={`Actions for ${queue.name}`}>
+      {!queue.account && <OwnActs queue={queue} onRedrive={onRedrive} />}
+      <Menu icon="more" label={`Actions for ${queue.name}${queue.account && ` in ${queue.account}`}`}>
         <MenuItem icon="pause" onClick={() => quiet(queue)}>
           Snooze for 1 day
         </MenuItem>

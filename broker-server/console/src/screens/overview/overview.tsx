@@ -5,13 +5,14 @@ import { count, plural, visible } from "../../format";
 import { Button, Card, Code, classes, Empty, Loaded, Page, Rate, Stat, Stats, Status, Text, TONES } from "../../parts";
 import type { Poll } from "../../poll";
 import { isOwn, session, useMay } from "../../session";
+import { OtherAccounts } from "../accounts/others";
 import { Charts, LEVELS, RATES } from "../charts/charts";
 import { endOf, isApplication, troubleHref, typeOf } from "../connectors/model";
 import { RunningRedrive } from "../queue/task";
 import { NewQueueForm } from "../queues/new-queue";
 import { NoListing } from "../queues/no-listing";
-import { Advice, messageReason, messagesHref } from "./advice";
-import { Busiest, Care, problemHref, Streams } from "./care";
+import { Advice, messageReason } from "./advice";
+import { Busiest, Care, problemHref, queueOf, Streams } from "./care";
 
 const LOSS_PAGES: Record<string, string> = { TernNotificationsLost: "topics", TernRecordsDiscarded: "connectors" };
 
@@ -36,6 +37,7 @@ export function Overview({ poll }: { poll: Poll<GetOverviewResult> }) {
                 <RunningRedrive key={move.queue} move={move} />
               ))}
               {overview.totals && <Sums totals={overview.totals} incomplete={overview.incomplete} />}
+              <OtherAccounts totals={overview.totals} what="Each total and chart" />
               {overview.totals?.queues ? <Traffic overview={overview} /> : !overview.incomplete && <FirstQueue />}
               {!!overview.totals?.resources.stream && <Streams />}
             </div>
@@ -65,7 +67,7 @@ function Verdict({
   const resource = told && hrefOf(told);
   const page = LOSS_PAGES[told?.name ?? ""] ?? "cluster";
   const first = aboutFirstProblem ? problems[0] : undefined;
-  const stuck = first?.kind === "QUEUE" && messageReason(care.find(({ name }) => name === first.name)?.reasons);
+  const stuck = first && messageReason(queueOf(first, care)?.reasons);
   // Many partitions without a leader are one trouble, with one advice.
   const names = [...new Set(conditions.map((condition) => condition.name))];
   return (
@@ -81,7 +83,7 @@ function Verdict({
           </span>
         )}
         {first && (
-          <Button small href={stuck ? messagesHref(first.name, stuck) : problemHref(first)}>
+          <Button small href={problemHref(first, stuck)}>
             View {stuck ? "message" : first.noun || (first.kind === "QUEUE" ? "queue" : "topic")}
           </Button>
         )}
@@ -151,7 +153,16 @@ function Sums({ totals, incomplete }: { totals: Totals; incomplete: boolean }) {
         {count(totals.queues)}
       </Stat>
 
-      <Stat label="Messages" note={incomplete ? `${count(totals.messages)} counted, others unknown` : "in all queues"}>
+      <Stat
+        label="Messages"
+        note={
+          incomplete
+            ? `${count(totals.messages)} counted, others unknown`
+            : totals.otherAccounts
+              ? "in this account"
+              : "in all queues"
+        }
+      >
         {incomplete ? "?" : count(totals.messages)}
       </Stat>
       <Stat

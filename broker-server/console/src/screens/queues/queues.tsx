@@ -1,7 +1,7 @@
 // All queues, a page at a time. The node sorts and filters.
 
 import { useState } from "preact/hooks";
-import type { ListQueueFiguresRequestKind, QueueFigures, ListQueueFiguresRequestSort as Sort } from "../../api";
+import type { ListQueueFiguresRequestKind, QueueFigures, ListQueueFiguresRequestSort as Sort, Totals } from "../../api";
 import { count } from "../../format";
 import {
   Badge,
@@ -22,6 +22,7 @@ import {
 import { usePoll } from "../../poll";
 import { queueHref, type Route, setParams, useRoute } from "../../route";
 import { session, useMay } from "../../session";
+import { OtherAccounts } from "../accounts/others";
 import { type Asked, QueueActDialog, QueueActItems } from "../queue/acts";
 import { canRedrive } from "../queue/redrive";
 import { FIGURES } from "./columns";
@@ -60,7 +61,7 @@ function requestOf(params: Route["params"]) {
   };
 }
 
-export function Queues() {
+export function Queues({ totals }: { totals?: Totals }) {
   const { params } = useRoute();
   const request = requestOf(params);
   const poll = usePoll("ListQueueFigures", request, { keep: true });
@@ -100,6 +101,7 @@ export function Queues() {
           onChange={(kind) => setParams({ kind: kind !== "ALL" && kind.toLowerCase(), page: 0 })}
         />
       </div>
+      <OtherAccounts totals={totals} what="This list" />
       <Loaded poll={poll}>
         {({ queues, matching }) => (
           <Card flush footer={matching > PAGE_ROWS && <Pager page={request.page} total={matching} onChange={turnTo} />}>

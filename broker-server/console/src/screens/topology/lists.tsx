@@ -7,7 +7,7 @@ import { Button, Card, Notice, Status, Table, Text } from "../../parts";
 import { usePoll } from "../../poll";
 import { topologyHref } from "../../route";
 import { queueArn } from "../../session";
-import { Why } from "../overview/care";
+import { problemKey, Why } from "../overview/care";
 import type { Way } from "./layout";
 import { Figure, hrefOf, nothingAfter, wordsOf } from "./place";
 
@@ -97,7 +97,7 @@ export function Care({ overview: { problems, problemsTotal: total } }: { overvie
       {shown.length > 0 && (
         <ul class="topo-care">
           {shown.map((problem) => (
-            <li key={problem.arn + problem.name}>
+            <li key={problemKey(problem)}>
               <Why problem={problem} />
             </li>
           ))}

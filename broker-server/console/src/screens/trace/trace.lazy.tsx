@@ -5,6 +5,7 @@ import {
   type ApiError,
   asApiError,
   call,
+  type Totals,
   type TracedCopy,
   type TraceEvent,
   type TraceMessageResult,
@@ -14,6 +15,7 @@ import { count, moment, plural, sentence } from "../../format";
 import { Badge, Button, Card, Empty, Loaded, Notice, Page, Progress, Table, Text, type Tone } from "../../parts";
 import { href, queueHref } from "../../route";
 import { isOwn, nameOf, queueArn } from "../../session";
+import { OtherAccounts } from "../accounts/others";
 import { endOf, typeOf } from "../connectors/model";
 
 const TONES: Partial<Record<TraceState, Tone>> = {
@@ -163,7 +165,7 @@ function Found({ copies, warnings, lookedAt, total, nextToken, recorded, topicAr
   );
 }
 
-export function Trace({ id = "" }: { id?: string }) {
+export function Trace({ id = "", totals }: { id?: string; totals?: Totals }) {
   const poll = useTrace(id);
   const eventId = poll.data?.eventId;
   return (
@@ -188,6 +190,7 @@ export function Trace({ id = "" }: { id?: string }) {
         </Notice>
       )}
       <Loaded poll={poll}>{(result) => <Found {...result} />}</Loaded>
+      <OtherAccounts totals={totals} what="This search" />
     </Page>
   );
 }
