@@ -79,7 +79,7 @@ final class ConfirmationApi {
     return directory
         .readFresh(caller, () -> topicOf(subscription))
         .thenCompose(topic -> {
-          checkRegion(topic.orElse(null), name.region());
+          checkTopic(caller, topic.orElse(null), name);
           return catalogue.run(
               caller, new ConfirmSubscription(subscription, isProtected, isProtected));
         })
@@ -90,9 +90,14 @@ final class ConfirmationApi {
                 .orElseThrow(() -> invalid("Token")));
   }
 
-  /** Without a signature only the topic itself tells which region is right. */
-  private static void checkRegion(@Nullable TopicDefinition topic, String region) {
-    if (topic != null && !topic.name().region().equals(region)) {
+  /**
+   * Without a signature only the topic itself tells which region is right. With one, the caller's
+   * permission was checked for the named topic, and says nothing about another account's.
+   */
+  private static void checkTopic(Caller caller, @Nullable TopicDefinition topic, TopicName named) {
+    if (topic != null
+        && (!topic.name().region().equals(named.region())
+            || (caller.signed() && !topic.name().account().equals(named.account())))) {
       throw invalid("Topic");
     }
   }
