@@ -103,6 +103,7 @@ final class NodeAccess {
         new Authenticator(
             config.identity(),
             directory,
+            authorizer,
             mirror.sealingKey().thenApply(key -> new SessionTokens(key, mirror.keyring())),
             barrier,
             notes,

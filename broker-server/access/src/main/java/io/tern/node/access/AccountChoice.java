@@ -3,6 +3,7 @@ package io.tern.node.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.protocols.TernException;
+import io.tern.state.Arn;
 import io.tern.state.limits.ErrorCode;
 import java.net.URLDecoder;
 import java.util.List;
@@ -15,9 +16,11 @@ public final class AccountChoice {
   public static final String HEADER = "tern-account";
 
   private final AccessDirectory directory;
+  private final Authorizer authorizer;
   private final CredentialLookups lookups;
 
-  AccountChoice(AccessDirectory directory, CredentialLookups lookups) {
+  AccountChoice(AccessDirectory directory, Authorizer authorizer, CredentialLookups lookups) {
+    this.authorizer = authorizer;
     this.directory = directory;
     this.lookups = lookups;
   }
@@ -37,7 +40,10 @@ public final class AccountChoice {
   public Identity of(Identity caller, String header) {
     String wanted = decoded(header);
     List<String> found = directory.accounts(wanted);
-    if (caller.isAuthenticated() && found.contains(caller.homeAccount())) {
+    // An operator whose own account shares its name with a team's must say which one it means.
+    if (caller.isAuthenticated()
+        && found.contains(caller.homeAccount())
+        && (found.size() == 1 || !seesAllAccounts(caller))) {
       return caller;
     }
     if (!mayChoose(caller)) {
@@ -45,6 +51,12 @@ public final class AccountChoice {
       throw new TernException(
           ErrorCode.ACCESS_DENIED,
           "Only users and roles of the cluster's own account can act in another account.");
+    }
+    if (!seesAllAccounts(caller) && (found.size() != 1 || !mayActIn(caller, found.getFirst()))) {
+      throw new TernException(
+          ErrorCode.ACCESS_DENIED,
+          "You lack the permission %s for the account '%s', or no single account has that ID or name."
+              .formatted(Authorizer.ACT_IN_ACCOUNT, wanted));
     }
     if (found.size() != 1) {
       throw new TernException(
@@ -59,6 +71,22 @@ public final class AccountChoice {
   private boolean mayChoose(Identity caller) {
     return directory.mode() != AccessMode.CLOSED
         || (caller.isAuthenticated() && caller.homeAccount().equals(directory.ownAccount()));
+  }
+
+  private boolean seesAllAccounts(Identity caller) {
+    return directory.mode() != AccessMode.CLOSED
+        || authorizer.wouldAllow(
+            caller, AccessRequest.of("tern:DescribeCluster", Arn.CLUSTER, directory.ownAccount()));
+  }
+
+  /** A refusal is logged, but its text would give the account's ID away. */
+  private boolean mayActIn(Identity caller, String account) {
+    try {
+      authorizer.checkGuest(caller.actingIn(account));
+      return true;
+    } catch (TernException _) {
+      return false;
+    }
   }
 
   private static String decoded(String header) {

@@ -40,6 +40,7 @@ public final class Authenticator {
   private final AccessDirectory directory;
   private final SessionCache sessions;
   private final CredentialLookups lookups;
+  private final AccountChoice accounts;
   private final KeyUsageTracker uses;
   private final FailedSignatureLimiter wrong;
   private final DenialLog notes;
@@ -56,6 +57,7 @@ public final class Authenticator {
   public Authenticator(
       TernConfig.Identity node,
       AccessDirectory directory,
+      Authorizer authorizer,
       CompletableFuture<SessionTokens> tokens,
       Supplier<CompletableFuture<Void>> barrier,
       DenialLog notes,
@@ -65,6 +67,7 @@ public final class Authenticator {
     this.directory = directory;
     this.sessions = new SessionCache(directory, tokens, signatures, clock);
     this.lookups = new CredentialLookups(directory, barrier);
+    this.accounts = new AccountChoice(directory, authorizer, lookups);
     this.uses = uses;
     this.wrong = new FailedSignatureLimiter(clock);
     this.notes = notes;
@@ -96,7 +99,7 @@ public final class Authenticator {
   }
 
   public AccountChoice accounts() {
-    return new AccountChoice(directory, lookups);
+    return accounts;
   }
 
   /** Repeats a check of credentials that has failed only because the node was behind. */

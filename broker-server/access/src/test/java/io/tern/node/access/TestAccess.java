@@ -101,6 +101,7 @@ public final class TestAccess {
     return new Authenticator(
         node,
         directory,
+        authorizer(),
         CompletableFuture.completedFuture(new SessionTokens(SEALING_KEY, new Keyring())),
         barrier,
         notes,
