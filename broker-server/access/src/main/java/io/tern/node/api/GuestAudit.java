@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 public final class GuestAudit {
   private static final Pattern OF_CONTENTS =
       Pattern.compile(
-          "sqs:\\w+Message|sns:(Publish|ReadArchive)|\\w+:(\\w+Records?|SubscribeToShard|PutEvents)"
+          "sqs:\\w+Message(Visibility)?|sns:(Publish|ReadArchive)"
+              + "|\\w+:(\\w+Record(s|Batch)?|SubscribeToShard|PutEvents)"
               + "|dynamodb:(\\w+Item|Scan|Query)");
 
   private final WallClock clock;

@@ -277,6 +277,7 @@ public final class RequestAuthorizer implements OperationHandlers.Guard {
    */
   public void checkQueue(Needs needs, Caller caller, QueueDefinition queue) {
     if (!authorizer.isOpen()) {
+      enter(caller);
       for (Right right : needs.rights()) {
         AccessRequest wanted = AccessRequest.of(right.action(), caller.region(), queue);
         authorizer.check(caller.identity(), wanted);
@@ -292,7 +293,9 @@ public final class RequestAuthorizer implements OperationHandlers.Guard {
    */
   public void checkTopic(String action, Caller caller, TopicDefinition topic) {
     if (!authorizer.isOpen()) {
-      authorizer.check(caller.identity(), AccessRequest.of(action, topic));
+      AccessRequest wanted = AccessRequest.of(action, topic);
+      authorizer.check(caller.identity(), wanted);
+      guests.allowed(caller, wanted);
     }
   }
 
