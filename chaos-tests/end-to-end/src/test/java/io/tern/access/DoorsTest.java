@@ -21,9 +21,6 @@ import io.tern.proto.trace.TraceGrpc;
 import io.tern.proto.webhooks.WebhooksGrpc;
 import io.tern.protocols.Needs;
 import io.tern.protocols.OperationTable;
-import io.tern.protocols.ServiceWire;
-import io.tern.protocols.WireCodec;
-import io.tern.protocols.WireRequest;
 import io.tern.setup.Checkout;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -56,8 +53,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DoorsTest {
-  private static final WireCodec CODEC =
-      new WireCodec(List.of(ServiceWire.sqs(), ServiceWire.sns(), ServiceWire.sts()));
   private static final Map<String, ServiceDescriptor> SERVICES =
       Map.of(
           "sqs",
@@ -297,16 +292,7 @@ class DoorsTest {
 
   private static String overGrpc(Door door, Things things) {
     return door.isOfAws()
-        ? CODEC
-            .decode(
-                new WireRequest(
-                    "GET",
-                    "/",
-                    Visitor.form(door.operation(), things.parameters(door.request())),
-                    _ -> null,
-                    new byte[0]))
-            .request()
-            .toString()
+        ? Operations.asText(door.operation(), things.parameters(door.request()))
         : things.fill(door.request());
   }
 

@@ -6,6 +6,7 @@ import io.tern.proto.links.LinksGrpc;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,14 +18,23 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * What a request names in braces; the owner makes each when it is named first. All have one name.
  */
 final class Things {
-  private static final Pattern PLACE = Pattern.compile("\\{([a-z-]+)}");
+  static final Pattern PLACE = Pattern.compile("\\{([a-z-]+)}");
 
   private final ClosedNode node;
   private final Visitor owner;
   private final String name;
+  private final Map<String, Function<Things, String>> recipes;
   private final Map<String, String> made = new HashMap<>();
 
   Things(Visitor owner, String name) {
+    this(owner, name, Map.of());
+  }
+
+  /**
+   * @param recipes for further kinds, or in place of the usual ones
+   */
+  Things(Visitor owner, String name, Map<String, Function<Things, String>> recipes) {
+    this.recipes = recipes;
     this.node = owner.node();
     this.owner = owner;
     this.name = name;
@@ -58,10 +68,18 @@ final class Things {
         .done();
   }
 
+  Visitor owner() {
+    return owner;
+  }
+
+  boolean has(String kind) {
+    return made.containsKey(kind);
+  }
+
   String get(String kind) {
     String known = made.get(kind);
     if (known == null) {
-      known = make(kind);
+      known = recipes.containsKey(kind) ? recipes.get(kind).apply(this) : make(kind);
       made.put(kind, known);
     }
     return known;
@@ -130,8 +148,9 @@ final class Things {
   private String leases() {
     try (DynamoDbClient tables =
         CheckpointTable.client(node.address().endpoint(), owner.key(), owner.secret())) {
-      CheckpointTable.ofKcl(tables, name)
-          .putLease(CheckpointTable.multiStreamKey(get("stream"), 0), "LATEST", "worker", 1);
+      String account = owner.call("sts GetCallerIdentity").get("Account");
+      String key = CheckpointTable.multiStreamKey(get("stream"), 0).replaceFirst("\\d+", account);
+      CheckpointTable.ofKcl(tables, name).putLease(key, "LATEST", "worker", 1);
     }
     return name;
   }

@@ -42,6 +42,12 @@ record Told(String code, String text) {
         answer.statusCode() == 200 ? DONE : element(answer.body(), "Code"), answer.body());
   }
 
+  static Told ofJson(HttpResponse<String> answer) {
+    String code =
+        answer.body().replaceFirst("\\{\"__type\":\"(?:[^\"]*#)?(\\w+?)(Exception)?\".*", "$1");
+    return new Told(answer.statusCode() == 200 ? DONE : code, answer.body());
+  }
+
   static Told of(StatusException failure) {
     Metadata trailers = Objects.requireNonNullElseGet(failure.getTrailers(), Metadata::new);
     return new Told(

@@ -27,6 +27,7 @@ final class UnderWay implements AutoCloseable {
   private record Call(String name, String refusal, CompletableFuture<Told> end) {}
 
   private final ClosedNode node;
+  private final Visitor owner;
   private final String quiet;
   private final String busy;
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -35,7 +36,15 @@ final class UnderWay implements AutoCloseable {
   private int polls;
 
   UnderWay(ClosedNode node, String quiet, String busy) {
-    this.node = node;
+    this(node.owner, quiet, busy);
+  }
+
+  /**
+   * @param owner of both queues
+   */
+  UnderWay(Visitor owner, String quiet, String busy) {
+    this.node = owner.node();
+    this.owner = owner;
     this.quiet = quiet;
     this.busy = busy;
   }
@@ -50,10 +59,14 @@ final class UnderWay implements AutoCloseable {
 
   void beginOnQueues(Visitor who, String refusal) {
     for (String queue : List.of(quiet, busy)) {
-      add(
-          "HTTP poll of " + queue,
-          refusal,
-          () -> who.call("sqs ReceiveMessage", "QueueUrl=" + queue, "WaitTimeSeconds=20"));
+      // Only gRPC can act in another account.
+      if (who.account().isEmpty()) {
+        add(
+            "HTTP poll of " + queue,
+            refusal,
+            () -> who.call("sqs ReceiveMessage", "QueueUrl=" + queue, "WaitTimeSeconds=20"));
+        polls++;
+      }
       add(
           "gRPC poll of " + queue,
           refusal,
@@ -66,7 +79,7 @@ final class UnderWay implements AutoCloseable {
           "consumer of " + queue,
           refusal,
           () -> consumer.say("open { queue_url: '" + queue + "' }", "credit { messages: 1 }"));
-      polls += 3;
+      polls += 2;
     }
     Talk<?, ?> producer = talk(who, MessagingGrpc.getProduceMethod());
     // The message is delayed, so that the queue stays quiet.
@@ -81,7 +94,7 @@ final class UnderWay implements AutoCloseable {
     awaitWaitingPolls(polls);
     withdrawal.run();
     long withdrawn = System.nanoTime();
-    node.owner.call("sqs SendMessage", "QueueUrl=" + busy, "MessageBody=secret").done();
+    owner.call("sqs SendMessage", "QueueUrl=" + busy, "MessageBody=secret").done();
     for (Call call : calls) {
       Told end = call.end().join();
       assertThat(end.code()).as("%s: %s", call.name(), end.text()).isEqualTo(call.refusal());
@@ -90,9 +103,7 @@ final class UnderWay implements AutoCloseable {
         "%d calls ended within %d ms%n",
         calls.size(), Duration.ofNanos(System.nanoTime() - withdrawn).toMillis());
     assertThat(
-            node.owner
-                .call("sqs ReceiveMessage", "QueueUrl=" + busy, "WaitTimeSeconds=20")
-                .get("Body"))
+            owner.call("sqs ReceiveMessage", "QueueUrl=" + busy, "WaitTimeSeconds=20").get("Body"))
         .isEqualTo("secret");
     awaitWaitingPolls(0);
   }

@@ -6,12 +6,14 @@ import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
 import io.tern.chaos.NodeAddress;
 import io.tern.client.CallSigner;
+import io.tern.node.access.AccountChoice;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Base64;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -26,33 +28,63 @@ import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
  *
  * @param key empty for who does not sign
  * @param token of a session; else empty
+ * @param account that its calls ask to act in; empty for its own
  */
-record Visitor(ClosedNode node, String key, String secret, String token) {
+record Visitor(ClosedNode node, String key, String secret, String token, String account) {
+  Visitor(ClosedNode node, String key, String secret, String token) {
+    this(node, key, secret, token, "");
+  }
+
+  Visitor actingIn(String other) {
+    return new Visitor(node, key, secret, token, other);
+  }
+
   /** Calls an operation as "sqs SendMessage", with parameters of AWS Query as "Name=value". */
   Told call(String operation, String... parameters) {
     return Told.of(post(operation, parameters));
   }
 
   HttpResponse<String> post(String operation, String... parameters) {
-    String form = form(operation, parameters);
+    return send(
+        operation.substring(0, 3),
+        form(operation, parameters),
+        Map.of("Content-Type", "application/x-www-form-urlencoded"));
+  }
+
+  /** Calls an operation of DynamoDB, which has no AWS Query. */
+  Told callTable(String operation, String json) {
+    Map<String, String> headers =
+        Map.of(
+            "Content-Type",
+            "application/x-amz-json-1.0",
+            "X-Amz-Target",
+            "DynamoDB_20120810." + operation);
+    return Told.ofJson(send("dynamodb", json, headers));
+  }
+
+  private HttpResponse<String> send(String service, String body, Map<String, String> headers) {
     URI uri = node.address().endpoint().resolve("/");
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(uri)
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(form));
+        HttpRequest.newBuilder(uri).POST(HttpRequest.BodyPublishers.ofString(body));
+    SdkHttpRequest.Builder signed = SdkHttpRequest.builder().uri(uri).method(SdkHttpMethod.POST);
+    headers.forEach(signed::putHeader);
+    headers.forEach(request::header);
+    if (!account.isEmpty()) {
+      request.header(AccountChoice.HEADER, account);
+    }
     if (!key.isEmpty()) {
       AwsV4HttpSigner.create()
           .sign(signing ->
               signing
                   .identity(credentials())
-                  .request(SdkHttpRequest.builder().uri(uri).method(SdkHttpMethod.POST).build())
-                  .payload(() -> new ByteArrayInputStream(form.getBytes(UTF_8)))
-                  .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, operation.substring(0, 3))
+                  .request(signed.build())
+                  .payload(() -> new ByteArrayInputStream(body.getBytes(UTF_8)))
+                  .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
                   .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1"))
           .request()
           .forEachHeader((name, values) -> {
             if (!name.equals("Host")) {
-              request.header(name, values.getFirst());
+              request.setHeader(name, values.getFirst());
             }
           });
     }
@@ -105,10 +137,12 @@ record Visitor(ClosedNode node, String key, String secret, String token) {
   }
 
   <Q, A> Talk<Q, A> talk(MethodDescriptor<Q, A> method) {
+    CallSigner signer = new CallSigner(key, secret, token);
     return new Talk<>(
         key.isEmpty()
             ? node.channel()
-            : ClientInterceptors.intercept(node.channel(), new CallSigner(key, secret, token)),
+            : ClientInterceptors.intercept(
+                node.channel(), account.isEmpty() ? signer : signer.inAccount(account)),
         method);
   }
 
