@@ -4,7 +4,7 @@ import { call, type LinkStatus, type Remote } from "../../api";
 import { count, sentence } from "../../format";
 import { Button, Card, type Column, Count, Empty, ErrorNotice, Loaded, Page, Status, Table, Text } from "../../parts";
 import { usePoll } from "../../poll";
-import { queueHref } from "../../route";
+import { accountHref, queueHref } from "../../route";
 import { nameOf, useMay } from "../../session";
 
 const STATES = {
@@ -20,7 +20,8 @@ const REMOTES_EVERY_MILLIS = 30_000;
 function End({ link, isSource }: LinkStatus & { isSource: boolean }) {
   if (!link) return null;
   if (isSource === (link.kind === "PULL")) return <Text>{`${link.remote}/${nameOf(link.remoteQueue)}`}</Text>;
-  return <a href={queueHref(link.queue)}>{link.queue}</a>;
+  const queue = queueHref(link.queue);
+  return <a href={link.account ? accountHref(link.account, queue) : queue}>{link.queue}</a>;
 }
 
 function State({ state, problem }: LinkStatus) {

@@ -232,7 +232,7 @@ class GuestsTest {
   }
 
   @Test
-  void anOperatorsConnectorBelongsToTheTeamAndStopsOnlyAtADeny() throws IOException {
+  void anOperatorsConnectorBelongsToTheTeamAndNeedsThePermission() throws IOException {
     String mappings = statement("Allow", "lambda:*", "*");
     Visitor guest = node.userWith("builder", QUEUES, mappings, IN_B).actingIn(B);
     Things things = new Things(team, "mapped");
@@ -242,12 +242,11 @@ class GuestsTest {
     created.done();
     String uuid = created.text().replaceFirst("(?s).*uuid: \"([^\"]*).*", "$1");
 
-    node.userWith("builder", QUEUES, mappings);
     things.call("sqs SendMessage QueueUrl={queue} MessageBody=first").done();
     assertThat(node.web.next("/mapped").body()).contains("first");
 
-    node.userWith("builder", QUEUES, mappings, statement("Deny", "tern:ActInAccount", "*"));
-    node.awaitOutput(team, "mapping describe " + uuid, "explicit deny");
+    node.userWith("builder", QUEUES, mappings);
+    node.awaitOutput(team, "mapping describe " + uuid, "tern:ActInAccount");
     things.call("sqs SendMessage QueueUrl={queue} MessageBody=second").done();
     assertThat(things.call("sqs ReceiveMessage QueueUrl={queue} WaitTimeSeconds=20").get("Body"))
         .isEqualTo("second");

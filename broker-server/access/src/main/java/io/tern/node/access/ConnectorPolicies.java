@@ -153,9 +153,10 @@ public final class ConnectorPolicies {
     Principal principal =
         holder != null && author instanceof Principal.User ? holder.principal() : author;
     if (!author.account().equals(connector.account())) {
+      // Otherwise an operator could go on reading a team's messages without the permission.
       AccessRequest acting = authorizer.actingIn(connector.account()).with(OF_THE_REQUEST);
       Authorizer.Answer answer = ask(connector, principal, holder, acting);
-      if (answer.verdict().isForbidden()) {
+      if (!answer.verdict().isAllowed()) {
         return denial(answer);
       }
     }
