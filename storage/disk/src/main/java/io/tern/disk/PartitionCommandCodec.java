@@ -63,6 +63,9 @@ final class PartitionCommandCodec {
     if (send.deduplication() != null) {
       words.setDeduplication(TopicCodec.deduplication(send.deduplication()));
     }
+    if (send.deadLetterSource() != null) {
+      words.setDeadLetterSource(CommonCodec.name(send.deadLetterSource()));
+    }
     return words.build();
   }
 
@@ -117,7 +120,8 @@ final class PartitionCommandCodec {
         words.getDelayMillis(),
         words.getGroup(),
         words.hasDeduplication() ? TopicCodec.deduplication(words.getDeduplication()) : null,
-        CommonCodec.bytes(words.getContent()));
+        CommonCodec.bytes(words.getContent()),
+        words.hasDeadLetterSource() ? CommonCodec.name(words.getDeadLetterSource()) : null);
   }
 
   static Command receive(ReceiveMessages words) {

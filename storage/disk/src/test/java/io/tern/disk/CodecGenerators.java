@@ -180,7 +180,8 @@ final class CodecGenerators {
                 in.draw(LONGS),
                 in.draw(TEXTS),
                 in.drawOrNull(DEDUPLICATIONS, 0.5),
-                in.draw(BYTES))),
+                in.draw(BYTES),
+                in.drawOrNull(NAMES, 0.5))),
         generator(in ->
             new Command.ReceiveMessages(
                 in.draw(QUEUES),

@@ -53,14 +53,31 @@ public sealed interface Command {
    * @param group the message group, empty for none; a FIFO queue's messages have one
    * @param deduplication of a FIFO queue's message, null otherwise
    * @param content the encoded message, opaque to the rules
+   * @param deadLetterSource the queue to which a redrive returns a dead letter that a link has
+   *     pulled, or null. To be set only from {@link FeatureLevel#ACCOUNTS}.
    */
   record SendMessage(
       QueueId queue,
       long delayMillis,
       String group,
       @Nullable Deduplication deduplication,
-      Bytes content)
-      implements QueueCommand {}
+      Bytes content,
+      @Nullable QueueName deadLetterSource)
+      implements QueueCommand {
+    public SendMessage(
+        QueueId queue,
+        long delayMillis,
+        String group,
+        @Nullable Deduplication deduplication,
+        Bytes content) {
+      this(queue, delayMillis, group, deduplication, content, null);
+    }
+
+    /** The same message as a dead letter. Like every other, it has no delay in a standard queue. */
+    public SendMessage asDeadLetterOf(QueueName source) {
+      return new SendMessage(queue, 0, group, deduplication, content, source);
+    }
+  }
 
   /**
    * Hides and returns the oldest visible messages.

@@ -1,5 +1,6 @@
 package io.tern.state.partition;
 
+import io.tern.state.Arrival;
 import io.tern.state.Change;
 import io.tern.state.Change.DeduplicationRemembered;
 import io.tern.state.Change.MessageStored;
@@ -39,9 +40,10 @@ final class SendRules {
     if (delayMillis > 0 && queue.delayed() >= state.rules().mostDelayed()) {
       return tooManyDelayed();
     }
-    MessageStored stored = stored(state, queue, command, delayMillis);
     return new Decision(
-        new MessageAccepted(stored.number()), List.of(stored), effects(command, delayMillis));
+        new MessageAccepted(queue.nextNumber()),
+        List.of(stored(state, queue, command, delayMillis)),
+        effects(command, delayMillis));
   }
 
   /** A repetition is answered like the first send and stores nothing. The delay is the queue's. */
@@ -63,11 +65,12 @@ final class SendRules {
     if (isFullFifo(state, queue)) {
       return Rejections.of(ErrorCode.REQUEST_THROTTLED, "The queue holds too many messages.");
     }
-    MessageStored stored = stored(state, queue, command, delayMillis);
+    long number = queue.nextNumber();
     List<Change> changes =
-        List.of(stored, new DeduplicationRemembered(command.queue(), stored.number(), key, now));
-    return new Decision(
-        new MessageAccepted(stored.number()), changes, effects(command, delayMillis));
+        List.of(
+            stored(state, queue, command, delayMillis),
+            new DeduplicationRemembered(command.queue(), number, key, now));
+    return new Decision(new MessageAccepted(number), changes, effects(command, delayMillis));
   }
 
   static boolean isFullFifo(PartitionView state, QueueView queue) {
@@ -83,8 +86,19 @@ final class SendRules {
         : null;
   }
 
-  private static MessageStored stored(
+  private static Change stored(
       PartitionView state, QueueView queue, SendMessage command, long delayMillis) {
+    if (command.deadLetterSource() != null) {
+      return new Change.MessageArrived(
+          command.queue(),
+          queue.nextNumber(),
+          state.clock().queueMillis() + delayMillis,
+          state.clock().wallMillis(),
+          state.retentionMillis(),
+          command.group(),
+          new Arrival(command.deadLetterSource(), 0, 0),
+          command.content());
+    }
     return new MessageStored(
         command.queue(),
         queue.nextNumber(),

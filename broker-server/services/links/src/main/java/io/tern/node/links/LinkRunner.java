@@ -159,7 +159,12 @@ final class LinkRunner implements LeaderComponent {
       if (!running.containsKey(link.name())) {
         try {
           RemoteClient remote = remotes.of(link.link().getRemote());
-          LocalEnd end = new LocalEnd(local, node.mirror(), link.queue());
+          LocalEnd end =
+              new LocalEnd(
+                  local,
+                  node.mirror(),
+                  link.queue(),
+                  new PulledDeadLetters(node.mirror(), directory, link));
           Supplier<Optional<String>> refusal =
               () -> node.connectors().refusal(() -> link.needs(node.directory().region()));
           running.put(

@@ -38,12 +38,15 @@ final class LocalEnd implements QueueEnd {
   private final LinkedQueues queues;
   private final CatalogueMirror mirror;
   private final QueueName name;
+  private final PulledDeadLetters deadLetters;
   private final Map<Thread, CompletableFuture<?>> polls = new ConcurrentHashMap<>();
 
-  LocalEnd(LinkedQueues queues, CatalogueMirror mirror, QueueName name) {
+  LocalEnd(
+      LinkedQueues queues, CatalogueMirror mirror, QueueName name, PulledDeadLetters deadLetters) {
     this.queues = queues;
     this.mirror = mirror;
     this.name = name;
+    this.deadLetters = deadLetters;
   }
 
   /**
@@ -100,9 +103,17 @@ final class LocalEnd implements QueueEnd {
   private List<Outcome> store(QueueDefinition queue, List<OutgoingMessage> batch) {
     Map<Integer, Outcome> refusals = new HashMap<>();
     List<Command.SendMessage> commands = new ArrayList<>();
+    Map<String, Optional<QueueName>> sources = new HashMap<>();
     for (int i = 0; i < batch.size(); i++) {
       try {
-        commands.add(queues.sending(queue, batch.get(i).pulled()));
+        Command.SendMessage send = queues.sending(queue, batch.get(i).pulled());
+        String sourceArn =
+            batch.get(i).message().getAttributesOrDefault("DeadLetterQueueSourceArn", "");
+        commands.add(
+            sources
+                .computeIfAbsent(sourceArn, deadLetters::source)
+                .map(send::asDeadLetterOf)
+                .orElse(send));
       } catch (TernException refusal) {
         refusals.put(i, new Outcome.Refused(0, reason(refusal)));
       }
