@@ -10,6 +10,7 @@ import io.tern.command.rpc.UnattendedOption;
 import io.tern.definitions.Account;
 import io.tern.definitions.AwsInventory;
 import io.tern.definitions.ConfigurationFile;
+import io.tern.definitions.Differences;
 import io.tern.definitions.Export;
 import io.tern.definitions.ImportOptions;
 import io.tern.definitions.Importing;
@@ -72,7 +73,8 @@ public final class ImportCommand implements Callable<Integer> {
 
   @CommandLine.Option(
       names = "--dry-run",
-      description = "Shows what would be created, without creating anything.")
+      description =
+          "Shows what would be created and what would behave differently than at AWS, without creating anything.")
   private boolean dryRun;
 
   @CommandLine.Option(
@@ -168,6 +170,8 @@ public final class ImportCommand implements Callable<Integer> {
     try {
       Plan plan = source.plan(() -> Account.of(session));
       plan.requireDenies(() -> !own(session).getAllowsEverything());
+      List<String> differences = Differences.of(session, plan, progress);
+      progress.end();
       Importing importing = new Importing(session, plan, options(), progress);
       List<Row> steps = new ArrayList<>();
       importing
@@ -180,7 +184,7 @@ public final class ImportCommand implements Callable<Integer> {
         steps.addAll(recipients.run());
         plan = plan.withNotes(recipients.notes());
       }
-      return answer(plan, steps);
+      return answer(plan, steps, differences);
     } finally {
       progress.end();
     }
@@ -198,7 +202,7 @@ public final class ImportCommand implements Callable<Integer> {
     return session.messaging().getAccount(GetAccountRequest.getDefaultInstance());
   }
 
-  private Answer answer(Plan plan, List<Row> steps) {
+  private Answer answer(Plan plan, List<Row> steps, List<String> differences) {
     List<List<String>> rows =
         steps.stream().map(step -> List.of(step.kind(), step.name(), step.result())).toList();
     List<Value> values =
@@ -217,12 +221,14 @@ public final class ImportCommand implements Callable<Integer> {
                 .with("format", plan.format())
                 .with("dryRun", dryRun)
                 .with("results", values)
-                .with("notes", Value.texts(plan.notes())));
+                .with("notes", Value.texts(plan.notes()))
+                .with("differences", Value.texts(differences)));
     List<String> lines = new ArrayList<>(answer.lines());
     plan.notes().forEach(note -> lines.add("note: " + Printable.cell(note)));
+    differences.forEach(each -> lines.add("differs from AWS: " + Printable.cell(each)));
     if (dryRun) {
       lines.add(
-          "note: a dry run does not check permissions, policies, filters, endpoints such as email addresses, or most attributes");
+          "note: a dry run does not check permissions, filters, endpoints such as email addresses, or most attributes");
     }
     return new Answer(lines, answer.document());
   }

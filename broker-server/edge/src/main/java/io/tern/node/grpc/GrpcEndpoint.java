@@ -36,9 +36,11 @@ import io.tern.proto.cluster.FollowLogRequest;
 import io.tern.proto.messaging.GetAccountResult;
 import io.tern.proto.messaging.LocateResult;
 import io.tern.proto.messaging.MessagingGrpc;
+import io.tern.proto.messaging.ReviewPolicyResult;
 import io.tern.protocols.Needs;
 import io.tern.protocols.OperationTable;
 import io.tern.protocols.TernException;
+import io.tern.protocols.policy.PolicyDifferences;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.GrpcLimits;
 import io.tern.state.limits.Limits;
@@ -257,6 +259,11 @@ public final class GrpcEndpoint {
                         .map(partition -> apis.cluster().locate(partition, host))
                         .orElse(LocateResult.getDefaultInstance())));
     add(service, MessagingGrpc.getGetAccountMethod(), unary, (caller, _, _) -> account(caller));
+    add(
+        service,
+        MessagingGrpc.getReviewPolicyMethod(),
+        unary,
+        (c, _, r) -> review(c, r.getPolicy()));
     AppliedApi applied = apis.access().applied();
     add(
         service,
@@ -288,6 +295,14 @@ public final class GrpcEndpoint {
           return stream;
         });
     return service.build();
+  }
+
+  private CompletableFuture<ReviewPolicyResult> review(Caller caller, String policy) {
+    requireKey(caller);
+    return CompletableFuture.completedFuture(
+        ReviewPolicyResult.newBuilder()
+            .addAllDifferences(PolicyDifferences.of(policy, caller.account()))
+            .build());
   }
 
   private CompletableFuture<GetAccountResult> account(Caller caller) {

@@ -91,11 +91,7 @@ record Condition(
       return test.fits(found.isEmpty() ? "" : found.getFirst(), asked);
     }
     if (found.isEmpty()) {
-      return switch (each) {
-        case ALL -> true;
-        case ANY -> ifExists;
-        case ONE -> negated || ifExists;
-      };
+      return holdsWithoutKey();
     }
     if (each == Each.ONE && isList) {
       return false;
@@ -125,6 +121,23 @@ record Condition(
       }
     }
     return ofAll;
+  }
+
+  /** Whether it holds for a request that lacks the key. */
+  boolean holdsWithoutKey() {
+    if (operator == Operator.NULL) {
+      return values.stream().anyMatch(value -> Boolean.parseBoolean(value.source()));
+    }
+    return switch (each) {
+      case ALL -> true;
+      case ANY -> ifExists;
+      case ONE -> negated || ifExists;
+    };
+  }
+
+  /** Whether requests to AWS can have the key, but none to Tern. */
+  boolean hasAbsentKey() {
+    return ConditionKeys.declarations(key).equals(List.of(ConditionKeys.Support.ABSENT));
   }
 
   /** A condition that excludes a phone must do so however its number is written. */

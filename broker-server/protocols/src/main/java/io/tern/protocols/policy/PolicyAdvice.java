@@ -30,6 +30,7 @@ public final class PolicyAdvice {
   public static List<String> of(PolicyDocument policy) {
     List<String> advice = new ArrayList<>(PolicyMistakes.malformed(policy));
     advice.addAll(PolicyMistakes.unknownActions(policy));
+    advice.addAll(PolicyMistakes.lockouts(policy));
     for (int i = 0; i < policy.statements().size(); i++) {
       Statement statement = policy.statements().get(i);
       String name = policy.statementName(i);

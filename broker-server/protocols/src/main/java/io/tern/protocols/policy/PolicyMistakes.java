@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds parts of a readable policy that can never match, so that a Deny with them denies nothing.
- * This is asked when a policy is saved or listed; how a stored policy decides does not depend on
- * it.
+ * Finds parts of a readable policy that can never match, so that a Deny with them denies nothing,
+ * or that always match, so that it locks everybody out. This is asked when a policy is saved or
+ * listed; how a stored policy decides does not depend on it.
  */
 public final class PolicyMistakes {
   /** So many of a kind are reported for one policy. */
@@ -73,6 +73,35 @@ public final class PolicyMistakes {
                 .flatMap(action -> unknown(action, statement).stream()));
   }
 
+  /** One sentence for each Deny that spares requests by a key which none has here. */
+  static List<String> lockouts(PolicyDocument policy) {
+    return find(
+        policy,
+        statement ->
+            statement.allows()
+                    || !statement.conditions().stream()
+                        .filter(Condition::hasAbsentKey)
+                        .allMatch(Condition::holdsWithoutKey)
+                ? Stream.empty()
+                : absentKeys(statement, true)
+                    .map(keys ->
+                        "denies every request that it otherwise covers, because no request to Tern has "
+                            + keys
+                            + "."));
+  }
+
+  /**
+   * The keys that no request has and whose conditions always have that result, as one text if any.
+   */
+  static Stream<String> absentKeys(Statement statement, boolean result) {
+    return statement.conditions().stream()
+        .filter(each -> each.hasAbsentKey() && each.holdsWithoutKey() == result)
+        .map(each -> quoted(each.key()))
+        .distinct()
+        .reduce((some, next) -> some + " or " + next)
+        .stream();
+  }
+
   private static Optional<String> unknown(String action, Statement statement) {
     String start = "has the action " + quoted(action) + ", which matches nothing";
     Actions.Action single = Actions.deciding(action).orElse(null);
@@ -121,8 +150,7 @@ public final class PolicyMistakes {
                                     quoted(condition.key()), quoted(value.source()), expected))));
   }
 
-  private static List<String> find(
-      PolicyDocument policy, Function<Statement, Stream<String>> findings) {
+  static List<String> find(PolicyDocument policy, Function<Statement, Stream<String>> findings) {
     return IntStream.range(0, policy.statements().size())
         .boxed()
         .flatMap(index ->
@@ -135,7 +163,7 @@ public final class PolicyMistakes {
   }
 
   /** Curly quotes and no-break spaces look like the right characters unless they are escaped. */
-  private static String quoted(String text) {
+  static String quoted(String text) {
     StringBuilder out = new StringBuilder("'");
     text.chars()
         .limit(AccessLimits.TOLD_CHARACTERS)

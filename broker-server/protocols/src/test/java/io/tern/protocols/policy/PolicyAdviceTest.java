@@ -16,9 +16,9 @@ class PolicyAdviceTest {
       quoteCharacter = '`',
       value = {
         "\"ForAllValues:StringEquals\": {\"aws:TagKeys\": \"team\"} | aws:tagkeys",
-        "\"StringNotEquals\": {\"aws:SourceVpce\": \"vpce-1\"} | aws:sourcevpce",
-        "\"StringNotEquals\": {\"aws:SourceVpce\": \"v\"}, \"Null\": {\"aws:SourceVpce\": \"false\"} |",
-        "\"StringNotEqualsIfExists\": {\"aws:SourceVpce\": \"vpce-1\"} |",
+        "\"StringNotEquals\": {\"aws:SourceAccount\": \"1\"} | aws:sourceaccount",
+        "\"StringNotEquals\": {\"aws:SourceAccount\": \"v\"}, \"Null\": {\"aws:SourceAccount\": \"false\"} |",
+        "\"StringNotEqualsIfExists\": {\"aws:SourceAccount\": \"1\"} |",
         "\"NotIpAddress\": {\"aws:SourceIp\": \"10.0.0.0/8\"} |",
         "\"ForAnyValue:StringNotEquals\": {\"aws:TagKeys\": \"team\"} |",
       })
