@@ -24,5 +24,5 @@ test("a link shows why it fails, and is paused and resumed", { control: true }, 
   await button(page, `Resume ${name}`).click();
   await said(page, `Link ${name} is resumed.`);
   assert.ok(!(await api("ListLinks")).links.find(({ link }) => link.name === name).link.paused);
-  await node.tern("link", "delete", name);
+  await node.tern("link", "delete", name, "--force");
 });

@@ -21,6 +21,8 @@ run pull-and-push
 says 'invoices is empty'
 tern queue receive orders --wait 20s | grep 'one tea, please'
 west queue receive invoices --wait 20s | grep '3 euros'
+run many-queues-at-once
+says 'is resumed'
 run deliver-a-topic-to-a-remote-queue
 west queue receive shop --wait 20s | grep 'tea is 3 euros'
 tern queue list | grep link-shop-c60bdb5ec279
@@ -31,5 +33,6 @@ says paused
 run tern-link-resume tern-link-wait tern-link-delete
 tern link delete invoices
 tern topic delete prices
+tern link wait arn:aws:sqs:us-west-2:000000000000:shop
 tern link delete arn:aws:sqs:us-west-2:000000000000:shop
 run tern-remote-delete

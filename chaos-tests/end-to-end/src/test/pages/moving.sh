@@ -76,7 +76,7 @@ end receive $SOURCE orders
 grows orders.received $TARGET
 
 producers $SOURCE $TARGET
-run 4-remove-the-link
+run 4-remove-the-links
 grows orders.received $TARGET
 
 end receive $SOURCE steps.fifo
@@ -114,3 +114,21 @@ eventually in_order_and_once
 end receive $SOURCE orders
 end receive $SOURCE steps.fifo
 wc -l ./*.sent orders.received steps.fifo.received
+
+# A second account, whose role the same key assumes.
+ROLE=arn:aws:iam::111111111111:role/mover
+cat >shop.yaml <<'END'
+format: tern
+access:
+  accounts:
+    "111111111111":
+      roles:
+        mover: {trust: {Statement: [{Effect: Allow, Action: "sts:AssumeRole", Principal: {AWS: "123456789012"}}]}, policies: [TernFullAccess]}
+END
+at_source() { tern "$@" --endpoint 127.0.0.1:19328 --credentials aws-key; }
+at_source access apply shop.yaml
+at_source queue create orders --account 111111111111
+at_source queue send orders 'for the shop' --account 111111111111
+tern access apply shop.yaml
+run several-accounts
+tern queue receive orders --wait 20s --account 111111111111 | grep 'for the shop'

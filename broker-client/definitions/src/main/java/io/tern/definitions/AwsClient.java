@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tern.client.RequestSigner;
 import io.tern.support.CommandFailure;
+import io.tern.support.Credentials;
 import io.tern.support.Exit;
 import io.tern.support.Pause;
 import io.tern.support.Printable;
@@ -17,6 +18,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -24,10 +26,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * Calls SQS or SNS at one URL, and tries again while it is throttled. It follows no redirect and
- * never connects to a URL that the server names. Safe for any thread.
+ * Calls SQS, SNS or STS at one URL, and tries again while it is throttled. It follows no redirect
+ * and never connects to a URL that the server names. Safe for any thread.
  *
- * @param service sqs or sns
+ * @param service sqs, sns or sts
  */
 public record AwsClient(
     HttpClient http, URI url, String service, RequestSigner signer, int timeoutSeconds) {
@@ -96,7 +98,13 @@ public record AwsClient(
   AwsReply query(String action, Map<String, ?> parameters) {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("Action", action);
-    all.put("Version", service.equals("sqs") ? "2012-11-05" : "2010-03-31");
+    all.put(
+        "Version",
+        switch (service) {
+          case "sqs" -> "2012-11-05";
+          case "sts" -> "2011-06-15";
+          default -> "2010-03-31";
+        });
     all.putAll(parameters);
     String body =
         all.entrySet().stream()
@@ -110,8 +118,38 @@ public record AwsClient(
     return reply.get(action + "Result");
   }
 
+  /**
+   * Asks STS for a role's key, which lasts an hour.
+   *
+   * @param externalId empty for none
+   */
+  public Credentials assumeRole(String role, String externalId) {
+    Map<String, String> parameters =
+        new TreeMap<>(Map.of("RoleArn", role, "RoleSessionName", "tern"));
+    if (!externalId.isEmpty()) {
+      parameters.put("ExternalId", externalId);
+    }
+    AwsReply given = query("AssumeRole", parameters).get("Credentials");
+    Credentials key =
+        new Credentials(
+            given.get("AccessKeyId").text().strip(),
+            given.get("SecretAccessKey").text().strip(),
+            given.get("SessionToken").text().strip());
+    // The HTTP client's own complaint about a header would quote the token.
+    if (!key.isThere() || !(key.accessKey() + key.sessionToken()).matches("[!-~]+")) {
+      throw unexpected("AssumeRole");
+    }
+    return key;
+  }
+
   private Refusal unexpected(String action) {
-    return new Refusal(url + " does not answer " + action + " as SQS and SNS do", 200, "");
+    return new Refusal(
+        url
+            + " does not answer "
+            + action
+            + (service.equals("sts") ? " as STS does" : " as SQS and SNS do"),
+        200,
+        "");
   }
 
   private AwsReply call(String action, Map<String, String> headers, String body) {

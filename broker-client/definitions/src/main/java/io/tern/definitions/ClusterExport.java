@@ -14,6 +14,7 @@ import io.tern.proto.events.EventBus;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.Remote;
 import io.tern.proto.scheduler.ScheduleGroupSummary;
+import io.tern.support.rpc.AccountLinks;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.OtherRegions;
 import io.tern.support.rpc.Session;
@@ -149,7 +150,7 @@ public final class ClusterExport {
 
   private List<Link> links() {
     List<Link> links = new ArrayList<>();
-    for (Link link : LinkPlan.list(session)) {
+    for (Link link : AccountLinks.list(session)) {
       if (link.getKind() != Link.Kind.TOPIC) {
         links.add(link);
       } else if (prefix.isEmpty()) {

@@ -219,6 +219,9 @@ record EntryWriter(Session session) {
     entry.put("urls", remote.getUrlsList());
     entry.put("region", remote.getRegion());
     entry.put("queues", remote.getQueueArnsList());
+    entry.put("role", remote.getRoleArn());
+    entry.put("externalId", remote.getExternalId());
+    entry.put("stsUrl", remote.getStsUrl());
     if (!remote.getAccessKeyId().isEmpty()) {
       entry.secret("credentialsFile", "access key", "remote-" + remote.getName());
     }

@@ -5,10 +5,9 @@ import io.tern.definitions.setup.Selection;
 import io.tern.definitions.setup.Setup;
 import io.tern.proto.links.CreateLinkRequest;
 import io.tern.proto.links.Link;
-import io.tern.proto.links.LinkStatus;
-import io.tern.proto.links.ListLinksRequest;
 import io.tern.proto.links.UpdateLinkRequest;
 import io.tern.support.CommandFailure;
+import io.tern.support.rpc.AccountLinks;
 import io.tern.support.rpc.Session;
 import java.util.List;
 import java.util.Optional;
@@ -37,12 +36,6 @@ record LinkPlan(Link link, @Nullable Boolean paused) implements Setup {
             .setRemoteQueue(given.has("remoteQueue") ? given.get("remoteQueue").text() : queue)
             .build(),
         given.get("paused").truthIfPresent());
-  }
-
-  static List<Link> list(Session session) {
-    return session.links().listLinks(ListLinksRequest.getDefaultInstance()).getLinksList().stream()
-        .map(LinkStatus::getLink)
-        .toList();
   }
 
   @Override
@@ -75,7 +68,9 @@ record LinkPlan(Link link, @Nullable Boolean paused) implements Setup {
   @Override
   public Found apply(Session session, boolean dryRun) {
     Optional<Link> present =
-        list(session).stream().filter(each -> each.getName().equals(name())).findFirst();
+        AccountLinks.list(session).stream()
+            .filter(each -> each.getName().equals(name()))
+            .findFirst();
     boolean pauses = paused != null && paused;
     if (present.isEmpty()) {
       if (!dryRun) {

@@ -18,7 +18,8 @@ record RemotePlan(Remote remote, boolean listsQueues, Credentials key, boolean l
     implements Setup {
   static RemotePlan read(String name, Element given, Path folder) {
     String owner = "remote \"" + name + "\"";
-    given.allowOnly(owner, "urls", "region", "queues", "credentialsFile");
+    given.allowOnly(
+        owner, "urls", "region", "queues", "credentialsFile", "role", "externalId", "stsUrl");
     Credentials key =
         given.has("credentialsFile")
             ? Secrets.credentials(given.get("credentialsFile"), folder)
@@ -30,6 +31,9 @@ record RemotePlan(Remote remote, boolean listsQueues, Credentials key, boolean l
             .setRegion(given.get("region").text())
             .addAllQueueArns(given.get("queues").itemTexts())
             .setAccessKeyId(key.accessKey())
+            .setRoleArn(given.get("role").text())
+            .setExternalId(given.get("externalId").text())
+            .setStsUrl(given.get("stsUrl").text())
             .build(),
         given.has("queues"),
         key,
@@ -52,6 +56,9 @@ record RemotePlan(Remote remote, boolean listsQueues, Credentials key, boolean l
       next.clearUrls();
     } else {
       next.setRegion(remote.getRegion());
+    }
+    if (!remote.getRoleArn().isEmpty() && !chosen.has("role", role(remote))) {
+      next.clearRoleArn().clearExternalId().clearStsUrl();
     }
     return new RemotePlan(
         next.build(),
@@ -111,7 +118,19 @@ record RemotePlan(Remote remote, boolean listsQueues, Credentials key, boolean l
     if (remote.getRegion().isEmpty() && wanted.getUrlsList().equals(present.getUrlsList())) {
       wanted.setRegion(present.getRegion());
     }
+    if (remote.getRoleArn().isEmpty() && key.isThere()) {
+      wanted.mergeFrom(role(present));
+    }
     return (listsQueues ? wanted : wanted.addAllQueueArns(present.getQueueArnsList())).build();
+  }
+
+  /** Only the role and how it is assumed, which change together. */
+  private static Remote role(Remote remote) {
+    return Remote.newBuilder()
+        .setRoleArn(remote.getRoleArn())
+        .setExternalId(remote.getExternalId())
+        .setStsUrl(remote.getStsUrl())
+        .build();
   }
 
   private static Remote withoutKey(Remote remote) {

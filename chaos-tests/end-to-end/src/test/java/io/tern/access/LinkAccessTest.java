@@ -87,7 +87,7 @@ class LinkAccessTest {
                 .call("sqs ReceiveMessage", "QueueUrl=" + target, "WaitTimeSeconds=20")
                 .get("Body"))
         .isEqualTo("tea");
-    assertThat(node.tern("link", "delete", "link-orphan")).contains("is deleted");
+    assertThat(node.tern("link", "delete", "link-orphan", "--force")).contains("is deleted");
   }
 
   @Test

@@ -150,7 +150,7 @@ class LinksTest {
       near.tern("link wait shaky --empty-for 0s").done();
       assertThat(Site.count(near.sqs(), pulled)).isEqualTo(1);
       near.tern("link delete shaky").done();
-      near.tern("link delete shaky.fifo").done();
+      near.tern("link delete shaky.fifo --force").done();
     }
   }
 
@@ -170,7 +170,7 @@ class LinksTest {
           .atMost(Site.WITHIN)
           .pollInterval(Duration.ofMillis(1))
           .until(() -> !flow.consume() && flow.arrived() == flow.sent());
-      near.tern("link delete deep.fifo").done();
+      near.tern("link delete deep.fifo --force").done();
       flow.check();
       assertThat(remote.sends()).isLessThan(flow.sent() / 2);
     }
@@ -206,7 +206,7 @@ class LinksTest {
     assertThat(looping.path("problem").asText()).contains("has crossed this link before");
     awaitMetric("tern_link_looping{link=\"round.fifo\",remote=\"far\"} 1.0");
 
-    far.tern("link delete round.fifo").done();
+    far.tern("link delete round.fifo --force").done();
     near.tern("link resume round.fifo").done();
     assertThat(Site.take(far.sqs(), there, 1))
         .singleElement()
@@ -235,8 +235,8 @@ class LinksTest {
         .doesNotContain("not in this cluster");
 
     String buffer = near.status(arn).path("queue").asText();
-    refused(near.tern("link delete " + arn), "A topic still delivers to this queue.");
     near.tern("link wait " + arn).done();
+    refused(near.tern("link delete " + arn), "A topic still delivers to this queue.");
     near.sns().unsubscribe(r -> r.subscriptionArn(subscription));
     near.tern("link delete " + arn).done();
     assertThat(near.tern("queue list").done().out()).doesNotContain(buffer);

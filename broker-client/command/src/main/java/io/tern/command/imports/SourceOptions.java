@@ -70,6 +70,25 @@ final class SourceOptions {
   private @Nullable Path credentials;
 
   @CommandLine.Option(
+      names = "--from-role",
+      paramLabel = "ARN",
+      description = "A role that the access key assumes, for an hour, to read the role's account.")
+  private @Nullable String role;
+
+  @CommandLine.Option(
+      names = "--from-external-id",
+      paramLabel = "ID",
+      description = "The external ID that the role's trust policy asks for.")
+  private @Nullable String externalId;
+
+  @CommandLine.Option(
+      names = "--from-sts",
+      paramLabel = "URL",
+      description =
+          "Where the role is assumed. Defaults to the region's STS endpoint for AWS, and otherwise to --from.")
+  private @Nullable String sts;
+
+  @CommandLine.Option(
       names = "--from-ca",
       paramLabel = "FILE",
       description =
@@ -87,8 +106,15 @@ final class SourceOptions {
   /** Whether there is a source; refuses the other options without one. */
   boolean isGiven() {
     if (from == null
-        && (sns != null || region != null || credentials != null || authorities != null)) {
+        && (sns != null
+            || region != null
+            || credentials != null
+            || authorities != null
+            || role != null)) {
       throw CommandFailure.usage("the options that begin with --from- need --from");
+    }
+    if (role == null && (externalId != null || sts != null)) {
+      throw CommandFailure.usage("--from-external-id and --from-sts need --from-role");
     }
     return from != null;
   }
@@ -147,11 +173,14 @@ final class SourceOptions {
     Credentials key = Credentials.of(credentials, environment);
     // Emulators accept any key, but find the service and the region in the signature.
     Credentials signing = key.isThere() ? key : new Credentials("test", "test", "");
-    RequestSigner signer =
-        new RequestSigner(
-            signing.accessKey(), signing.secretKey(), signing.sessionToken(), region(environment));
+    RequestSigner signer = signer(signing, environment);
     HttpClient http = client();
     try {
+      if (role != null) {
+        URI stsUrl = checked("--from-sts", sts == null ? serviceUrl("sts") : sts);
+        AwsClient roles = new AwsClient(http, stsUrl, "sts", signer, timeoutSeconds);
+        signer = signer(roles.assumeRole(role, externalId == null ? "" : externalId), environment);
+      }
       AwsInventory inventory =
           new AwsInventory(
               new AwsClient(http, sqsUrl, "sqs", signer, timeoutSeconds),
@@ -163,6 +192,11 @@ final class SourceOptions {
     } finally {
       http.shutdownNow();
     }
+  }
+
+  private RequestSigner signer(Credentials key, Map<String, String> environment) {
+    return new RequestSigner(
+        key.accessKey(), key.secretKey(), key.sessionToken(), region(environment));
   }
 
   private static URI checked(String option, String url) {

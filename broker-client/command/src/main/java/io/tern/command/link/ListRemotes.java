@@ -49,17 +49,21 @@ public final class ListRemotes implements Callable<Integer> {
               String.join(",", remote.getUrlsList()),
               remote.getRegion(),
               remote.getAccessKeyId(),
-              String.join(",", remote.getQueueArnsList())));
+              String.join(",", remote.getQueueArnsList()),
+              remote.getRoleArn()));
       values.add(
           Value.fields()
               .with("name", remote.getName())
               .with("urls", Value.texts(remote.getUrlsList()))
               .with("region", remote.getRegion())
               .with("accessKey", remote.getAccessKeyId())
-              .with("queues", Value.texts(remote.getQueueArnsList())));
+              .with("queues", Value.texts(remote.getQueueArnsList()))
+              .withIf(!remote.getRoleArn().isEmpty(), "role", remote.getRoleArn())
+              .withIf(!remote.getExternalId().isEmpty(), "externalId", remote.getExternalId())
+              .withIf(!remote.getStsUrl().isEmpty(), "stsUrl", remote.getStsUrl()));
     }
     return Answer.of(
-        new Table(List.of("NAME", "URLS", "REGION", "KEY", "QUEUES"), rows),
+        new Table(List.of("NAME", "URLS", "REGION", "KEY", "QUEUES", "ROLE"), rows),
         "no remotes",
         Value.fields().with("remotes", values));
   }

@@ -13,13 +13,12 @@ import picocli.CommandLine;
 /** {@code tern link pause}. */
 @CommandLine.Command(
     name = "pause",
-    description = "Pauses a link. Messages stay in its source until you resume it.",
+    description = "Pauses links. Messages stay in their sources until you resume them.",
     footer = "  tern link pause orders")
 public final class PauseLink implements Callable<Integer> {
   private final Console console;
 
-  @CommandLine.Parameters(paramLabel = "LINK", description = "The link's name.")
-  private String name = "";
+  @CommandLine.Mixin private LinkChoice choice = new LinkChoice();
 
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
@@ -29,10 +28,17 @@ public final class PauseLink implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return client.ask(console, session -> update(session, name, true));
+    return client.ask(console, session -> update(new LinkJob(console, choice), session, true));
   }
 
-  static Answer update(Session session, String name, boolean isPaused) {
+  static Answer update(LinkJob job, Session session, boolean isPaused) {
+    return job.run(
+        isPaused ? "paused" : "resumed",
+        job.choice().links(session),
+        name -> update(session, name, isPaused));
+  }
+
+  private static Answer update(Session session, String name, boolean isPaused) {
     session
         .links()
         .updateLink(UpdateLinkRequest.newBuilder().setName(name).setPaused(isPaused).build());

@@ -11,8 +11,8 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "pull",
     description = {
-      "Creates a link that moves the messages of a remote queue into a local queue.",
-      "Both queues must exist, and both be FIFO or both standard."
+      "Creates links that move the messages of remote queues into local queues.",
+      "Both queues must exist, and both be FIFO or both standard. NAME is the local queue's name or ARN. A * matches the remote's queues. You can repeat the command."
     },
     footer = "  tern link pull orders --from west")
 public final class PullQueue implements Callable<Integer> {
@@ -35,6 +35,6 @@ public final class PullQueue implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return client.ask(console, session -> link.create(session, Link.Kind.PULL, remote));
+    return client.ask(console, session -> link.create(console, session, Link.Kind.PULL, remote));
   }
 }

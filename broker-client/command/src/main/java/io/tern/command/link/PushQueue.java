@@ -11,8 +11,8 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "push",
     description = {
-      "Creates a link that moves the messages of a local queue into a remote queue.",
-      "Both queues must exist, and both be FIFO or both standard."
+      "Creates links that move the messages of local queues into remote queues.",
+      "Both queues must exist, and both be FIFO or both standard. NAME is the local queue's name or ARN. A * matches the local queues. You can repeat the command."
     },
     footer = "  tern link push invoices --to west")
 public final class PushQueue implements Callable<Integer> {
@@ -35,6 +35,6 @@ public final class PushQueue implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return client.ask(console, session -> link.create(session, Link.Kind.PUSH, remote));
+    return client.ask(console, session -> link.create(console, session, Link.Kind.PUSH, remote));
   }
 }

@@ -10,15 +10,14 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "resume",
     description = {
-      "Resumes a link that is paused.",
-      "It also lets messages pass that the link has held back because they came round in a loop."
+      "Resumes links that are paused.",
+      "It also lets messages pass that a link has held back because they came round in a loop."
     },
     footer = "  tern link resume orders")
 public final class ResumeLink implements Callable<Integer> {
   private final Console console;
 
-  @CommandLine.Parameters(paramLabel = "LINK", description = "The link's name.")
-  private String name = "";
+  @CommandLine.Mixin private LinkChoice choice = new LinkChoice();
 
   @CommandLine.Mixin private ClientOptions client = new ClientOptions();
 
@@ -28,6 +27,7 @@ public final class ResumeLink implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return client.ask(console, session -> PauseLink.update(session, name, false));
+    return client.ask(
+        console, session -> PauseLink.update(new LinkJob(console, choice), session, false));
   }
 }

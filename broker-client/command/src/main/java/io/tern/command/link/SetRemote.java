@@ -55,6 +55,26 @@ public final class SetRemote implements Callable<Integer> {
   private @Nullable Path credentials;
 
   @CommandLine.Option(
+      names = "--role",
+      paramLabel = "ARN",
+      description =
+          "A role that the access key assumes. The nodes renew the role's key before it expires.")
+  private String role = "";
+
+  @CommandLine.Option(
+      names = "--external-id",
+      paramLabel = "ID",
+      description = "The external ID that the role's trust policy asks for.")
+  private String externalId = "";
+
+  @CommandLine.Option(
+      names = "--sts",
+      paramLabel = "URL",
+      description =
+          "Where the role is assumed. Defaults to the region's STS endpoint for AWS, and otherwise to the remote's URLs.")
+  private String sts = "";
+
+  @CommandLine.Option(
       names = "--queues",
       paramLabel = "ARN",
       split = ",",
@@ -82,6 +102,9 @@ public final class SetRemote implements Callable<Integer> {
                     .addAllUrls(urls)
                     .setRegion(region)
                     .setAccessKeyId(key.accessKey())
+                    .setRoleArn(role)
+                    .setExternalId(externalId)
+                    .setStsUrl(sts)
                     .addAllQueueArns(queues))
             .setSecret(
                 RemoteSecret.newBuilder()

@@ -33,7 +33,8 @@ final class ShownLink {
         .with("queue", link.getQueue())
         .with("remote", link.getRemote())
         .with("remoteQueue", link.getRemoteQueue())
-        .with("paused", link.getPaused());
+        .with("paused", link.getPaused())
+        .withIf(!link.getAccount().isEmpty(), "account", link.getAccount());
   }
 
   static Value.Fields value(LinkStatus status) {

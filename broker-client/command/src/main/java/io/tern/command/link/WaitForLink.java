@@ -3,18 +3,19 @@ package io.tern.command.link;
 import io.grpc.StatusRuntimeException;
 import io.tern.command.output.Answer;
 import io.tern.command.output.Console;
+import io.tern.command.output.ProgressBar;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.command.values.Seconds;
 import io.tern.command.values.Stopwatch;
-import io.tern.proto.links.DescribeLinkRequest;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.LinkStatus;
-import io.tern.support.CommandFailure;
 import io.tern.support.Pause;
-import io.tern.support.Printable;
 import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -24,18 +25,21 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "wait",
     description = {
-      "Waits until a link's source has no messages: none visible, in flight or delayed.",
-      "The exit code is 1 if it still has some when the time is up."
+      "Waits until the sources of links have no messages, all at the same time: none visible, in flight or delayed.",
+      "The exit code is 1 if one still has some when the time is up."
     },
     footer = "  tern link wait invoices --for 30m")
 public final class WaitForLink implements Callable<Integer> {
   private static final long PAUSE_MILLIS = 500;
+
+  /** Keeps the counts of many links to fifty a second, which AWS charges for. */
+  private static final long PAUSE_MILLIS_OF_LINK = 20;
+
   private static final long REMOTE_LAG_SECONDS = 60;
 
   private final Console console;
 
-  @CommandLine.Parameters(paramLabel = "LINK", description = "The link's name.")
-  private String name = "";
+  @CommandLine.Mixin private LinkChoice choice = new LinkChoice();
 
   @CommandLine.Option(
       names = "--for",
@@ -65,24 +69,52 @@ public final class WaitForLink implements Callable<Integer> {
   }
 
   private Answer await(Session session) {
+    List<String> names = choice.links(session);
+    LinkJob job = new LinkJob(console, choice);
+    job.note(
+        "these queues have no link, and are not waited for",
+        new LinkableQueues(session, choice).unlinked());
+    ProgressBar progress = ProgressBar.on(console);
+    try {
+      return job.together(
+          awaitEmpty(session, names, progress).stream()
+              .map(status ->
+                  Answer.of(
+                      ShownLink.source(status.getLink()) + " is empty", ShownLink.value(status)))
+              .toList());
+    } finally {
+      progress.end();
+    }
+  }
+
+  private List<LinkStatus> awaitEmpty(Session session, List<String> names, ProgressBar progress) {
     long beganNanos = Stopwatch.nanos();
-    long emptySinceNanos = beganNanos;
-    boolean wasEmpty = false;
+    Map<Integer, Long> emptySinceNanos = new HashMap<>();
     while (true) {
-      LinkStatus status = describe(session);
+      List<LinkStatus> statuses = describe(session, names);
       long nowNanos = Stopwatch.nanos();
-      boolean isEmpty = status.hasBacklog() && status.getBacklog() == 0;
-      emptySinceNanos = wasEmpty ? emptySinceNanos : nowNanos;
-      wasEmpty = isEmpty;
-      if (isEmpty
-          && nowNanos - emptySinceNanos
-              >= TimeUnit.SECONDS.toNanos(emptySeconds(emptyFor, status.getLink()))) {
-        return Answer.of(ShownLink.source(status.getLink()) + " is empty", ShownLink.value(status));
+      boolean isDone = true;
+      for (int i = 0; i < statuses.size(); i++) {
+        LinkStatus status = statuses.get(i);
+        if (Backlogs.isEmpty(status)) {
+          long emptyNanos = nowNanos - emptySinceNanos.computeIfAbsent(i, _ -> nowNanos);
+          isDone &=
+              emptyNanos >= TimeUnit.SECONDS.toNanos(emptySeconds(emptyFor, status.getLink()));
+        } else {
+          emptySinceNanos.remove(i);
+          isDone = false;
+        }
       }
-      if (!isEmpty && nowNanos - beganNanos >= TimeUnit.SECONDS.toNanos(patience.count())) {
-        throw CommandFailure.refused(notEmpty(status));
+      List<String> problems = Backlogs.problems(statuses);
+      progress.show("empty", (long) names.size() - problems.size(), names.size());
+      if (isDone) {
+        return statuses;
       }
-      Pause.forMillis(PAUSE_MILLIS);
+      if (!problems.isEmpty()
+          && nowNanos - beganNanos >= TimeUnit.SECONDS.toNanos(patience.count())) {
+        throw LinkJob.failure("", problems);
+      }
+      Pause.forMillis(Math.max(PAUSE_MILLIS, PAUSE_MILLIS_OF_LINK * names.size()));
     }
   }
 
@@ -94,29 +126,20 @@ public final class WaitForLink implements Callable<Integer> {
   }
 
   /** An election is no reason to give up. */
-  private LinkStatus describe(Session session) {
+  private static List<LinkStatus> describe(Session session, List<String> names) {
     try {
-      return session
-          .links()
-          .describeLink(DescribeLinkRequest.newBuilder().setName(name).build())
-          .getStatus();
+      return Backlogs.ofExisting(session, names);
     } catch (StatusRuntimeException refusal) {
       if (Failures.code(refusal).filter("ServiceUnavailable"::equals).isEmpty()) {
         throw refusal;
       }
-      return LinkStatus.newBuilder().setProblem("the cluster is unavailable").build();
+      return names.stream()
+          .map(name ->
+              LinkStatus.newBuilder()
+                  .setLink(Link.newBuilder().setName(name))
+                  .setProblem("the cluster is unavailable")
+                  .build())
+          .toList();
     }
-  }
-
-  private String notEmpty(LinkStatus status) {
-    return Printable.cell(
-        "the source of link \"%s\" %s; the link's state is %s%s"
-            .formatted(
-                name,
-                status.hasBacklog()
-                    ? "still has " + status.getBacklog() + " messages"
-                    : "cannot be counted",
-                ShownLink.word(status.getState()),
-                status.getProblem().isEmpty() ? "" : ": " + status.getProblem()));
   }
 }

@@ -21,6 +21,9 @@ public final class CommandLimits {
   /** Questions in a row about a node that is emptied, without any replica moving. */
   public static final int STILL_QUESTIONS = 60;
 
+  /** Links whose problems one error names. A command on many links stops after so many failures. */
+  public static final int LINK_PROBLEMS = 10;
+
   /** Endpoints that one command tries. */
   public static final int ENDPOINTS = 64;
 

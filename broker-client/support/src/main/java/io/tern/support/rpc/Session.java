@@ -189,6 +189,11 @@ public final class Session implements AutoCloseable {
         .withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
   }
 
+  /** For requests that need not wait for each other, and have no secret. */
+  public LinksGrpc.LinksFutureStub linksAtOnce() {
+    return LinksGrpc.newFutureStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
+  }
+
   public ClusterGrpc.ClusterBlockingStub cluster() {
     return ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutSeconds, TimeUnit.SECONDS);
   }

@@ -59,7 +59,8 @@ public record AwsAccess(
     return role.isEmpty() || token.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new WebIdentityCredentials(this, role, Path.of(token), clock::monotonicNanos));
+            new TemporaryCredentials(
+                new WebIdentity(this, role, Path.of(token)), region, clock::monotonicNanos));
   }
 
   /** What {@link #credentials} looks for, for an error message. */

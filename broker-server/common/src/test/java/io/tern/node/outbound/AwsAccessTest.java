@@ -78,9 +78,11 @@ class AwsAccessTest {
           new AwsAccess("--tier", "r", null, null, Map.of("AWS_ENDPOINT_URL_STS", sts.url()));
       Path token = Files.writeString(folder.resolve("token"), "first\n");
       AtomicLong minutes = new AtomicLong();
-      WebIdentityCredentials session =
-          new WebIdentityCredentials(
-              access, "role", token, () -> TimeUnit.MINUTES.toNanos(minutes.get()));
+      TemporaryCredentials session =
+          new TemporaryCredentials(
+              new WebIdentity(access, "role", token),
+              "r",
+              () -> TimeUnit.MINUTES.toNanos(minutes.get()));
       assertThat(session.current().accessKey()).isEqualTo("first");
       Files.writeString(token, "denied");
       for (int minute : new int[] {5, 25, 25}) {

@@ -14,9 +14,11 @@ import io.tern.proto.links.DescribeLinkRequest;
 import io.tern.proto.links.DescribeLinkResult;
 import io.tern.proto.links.Link;
 import io.tern.proto.links.LinkStatus;
+import io.tern.proto.links.ListLinksRequest;
 import io.tern.proto.links.ListLinksResult;
 import io.tern.proto.links.UpdateLinkRequest;
 import io.tern.proto.links.UpdateLinkResult;
+import io.tern.state.Arn;
 import io.tern.state.Command;
 import io.tern.state.PartitionId;
 import io.tern.state.QueueName;
@@ -33,14 +35,18 @@ record LinkApi(
     RemoteClients remotes,
     LinkRunner runner,
     TopicLinks topics,
-    LinkedQueues queues) {
+    LinkedQueues queues,
+    LinkAccounts accounts) {
 
-  CreateLinkResult create(Caller caller, CreateLinkRequest request) {
-    Link link = LinkChecks.link(request.getLink());
+  CreateLinkResult create(Caller operator, CreateLinkRequest request) {
+    Link checked = LinkChecks.link(request.getLink());
+    Caller caller =
+        Arn.queue(request.getLink().getQueue())
+            .map(named -> accounts.authorizer().inAccount(operator, named.account()))
+            .orElse(operator);
     QueueDefinition queue =
-        node.directory()
-            .fresh(caller, new QueueName(node.directory().ownAccount(), link.getQueue()))
-            .join();
+        node.directory().fresh(caller, new QueueName(caller.account(), checked.getQueue())).join();
+    Link link = accounts.placed(checked, caller.account());
     ConnectorNeeds connector =
         LinkDefinition.create(link, queue.name().account(), "", ConnectorGrant.getDefaultInstance())
             .needs(caller.region());
@@ -60,11 +66,13 @@ record LinkApi(
     return CreateLinkResult.newBuilder().setLink(created.link()).build();
   }
 
-  UpdateLinkResult update(Caller caller, UpdateLinkRequest request) {
+  UpdateLinkResult update(Caller operator, UpdateLinkRequest request) {
+    LinkDefinition link = current(operator, request.getName());
+    Caller caller = accounts.actingOn(operator, link);
     String epoch = request.getPaused() ? "" : directory.epoch(caller);
     if (!request.getPaused()) {
       // Whoever resumes a link needs no Allow on its queue, except to replace a deleted author.
-      ConnectorNeeds connector = find(request.getName()).needs(caller.region());
+      ConnectorNeeds connector = link.needs(caller.region());
       boolean adopts = node.connectors().needsAuthor(connector);
       ConnectorGrant grant =
           node.connectors()
@@ -74,17 +82,17 @@ record LinkApi(
                   adopts ? connector : connector.implied(),
                   ErrorCode.INVALID_PARAMETER_VALUE);
       if (adopts) {
-        directory.setGrant(caller, request.getName(), grant);
+        directory.setGrant(caller, link.name(), grant);
       }
     }
-    directory.setEpoch(caller, request.getName(), epoch);
-    settle(find(request.getName()));
+    directory.setEpoch(caller, link.name(), epoch);
+    settle(link);
     return UpdateLinkResult.getDefaultInstance();
   }
 
-  DeleteLinkResult delete(Caller caller, DeleteLinkRequest request) {
-    directory.upToDate().join();
-    LinkDefinition link = find(request.getName());
+  DeleteLinkResult delete(Caller operator, DeleteLinkRequest request) {
+    LinkDefinition link = current(operator, request.getName());
+    Caller caller = accounts.actingOn(operator, link);
     directory.edit(
         caller,
         () -> {
@@ -104,17 +112,19 @@ record LinkApi(
     return DeleteLinkResult.getDefaultInstance();
   }
 
-  DescribeLinkResult describe(DescribeLinkRequest request) {
-    directory.upToDate().join();
-    LinkDefinition link = find(request.getName());
+  DescribeLinkResult describe(Caller caller, DescribeLinkRequest request) {
+    LinkDefinition link = current(caller, request.getName());
+    DescribeLinkRequest question = DescribeLinkRequest.newBuilder().setName(link.name()).build();
     DescribeLinkResult answer =
-        node.router().ask(directory.home(link), runner.describe, request).join();
+        node.router().ask(directory.home(link), runner.describe, question).join();
     return answer.hasStatus() ? answer : answer.toBuilder().setStatus(unknown(link)).build();
   }
 
-  ListLinksResult list() {
+  ListLinksResult list(Caller caller, ListLinksRequest request) {
     directory.upToDate().join();
-    List<LinkDefinition> links = directory.links();
+    boolean isOfAll =
+        !request.getOnlyCallersAccount() && caller.account().equals(node.directory().ownAccount());
+    List<LinkDefinition> links = isOfAll ? directory.links() : directory.linksOf(caller.account());
     Map<Link, LinkStatus> known = runner.survey(links).join();
     return ListLinksResult.newBuilder()
         .addAllLinks(
@@ -138,6 +148,11 @@ record LinkApi(
     UpdateLinkRequest question = UpdateLinkRequest.newBuilder().setName(link.name()).build();
     Stream<PartitionId> home = Stream.of(directory.home(link));
     node.askLeaders(home, runner.settle, question, LinkLimits.ANSWER_MILLIS).join();
+  }
+
+  private LinkDefinition current(Caller caller, String name) {
+    directory.upToDate().join();
+    return find(accounts.fullName(caller, name));
   }
 
   private LinkDefinition find(String name) {

@@ -22,13 +22,16 @@ final class LinkAuditFields {
     switch (request) {
       case PutRemoteRequest put -> {
         Remote remote = put.getRemote();
-        // A URL with a password is refused, but refused calls are logged too.
         fields.put(
             "urls",
             remote.getUrlsList().stream()
-                .map(url -> url.contains("@") || url.contains("?") ? "(hidden)" : url)
+                .map(LinkAuditFields::shown)
                 .collect(Collectors.joining(",")));
         fields.put("accessKeyId", remote.getAccessKeyId());
+        if (!remote.getRoleArn().isEmpty()) {
+          fields.put("roleArn", remote.getRoleArn());
+          fields.put("stsUrl", shown(remote.getStsUrl()));
+        }
         fields.put("queueArns", String.join(",", remote.getQueueArnsList()));
       }
       case CreateLinkRequest create -> {
@@ -42,5 +45,10 @@ final class LinkAuditFields {
       default -> {}
     }
     return fields;
+  }
+
+  /** A URL with a password is refused, but refused calls are logged too. */
+  private static String shown(String url) {
+    return url.contains("@") || url.contains("?") ? "(hidden)" : url;
   }
 }

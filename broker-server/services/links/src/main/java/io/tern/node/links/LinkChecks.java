@@ -8,6 +8,7 @@ import io.tern.proto.links.Remote;
 import io.tern.proto.links.RemoteSecret;
 import io.tern.protocols.TernException;
 import io.tern.state.Arn;
+import io.tern.state.QueueName;
 import io.tern.state.limits.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,10 @@ import java.util.regex.Pattern;
 /** What remotes and links must be. Every check throws a {@link TernException} with the cause. */
 final class LinkChecks {
   private static final Pattern NAME = Pattern.compile("[\\w.-]{1,80}");
+  private static final Pattern FULL_NAME = Pattern.compile("([\\w-]{1,64}:)?" + NAME.pattern());
+  private static final Pattern ROLE =
+      Pattern.compile("arn:aws[a-z-]{0,32}:iam::[\\w-]{1,64}:role/[!-~]{1,576}");
+  private static final Pattern EXTERNAL_ID = Pattern.compile("([\\w+=,.@:/-]{2,1224})?");
   private static final Pattern QUEUE = Pattern.compile("[\\w-]{1,75}\\.fifo|[\\w-]{1,80}");
   private static final Pattern REGION = Pattern.compile("[\\w-]{1,64}");
   private static final Pattern KEY_ID = Pattern.compile("[\\w+=@.-]{1,128}");
@@ -37,6 +42,7 @@ final class LinkChecks {
     remote.getUrlsList().forEach(LinkChecks::url);
     require(REGION.matcher(remote.getRegion()).matches(), "The region is not valid.");
     credentials(remote.getAccessKeyId(), secret);
+    role(remote);
     require(
         remote.getQueueArnsCount() <= LinkLimits.QUEUE_ARNS_OF_REMOTE,
         "A remote has at most "
@@ -45,6 +51,25 @@ final class LinkChecks {
     require(
         remote.getQueueArnsList().stream().allMatch(QUEUE_ARNS.asMatchPredicate()),
         "A queue ARN has the form arn:aws:sqs:REGION:ACCOUNT:NAME, and only the name may end in *.");
+  }
+
+  private static void role(Remote remote) {
+    if (remote.getRoleArn().isEmpty()) {
+      require(
+          remote.getExternalId().isEmpty() && remote.getStsUrl().isEmpty(),
+          "An external ID or an STS URL needs a role.");
+      return;
+    }
+    require(
+        ROLE.matcher(remote.getRoleArn()).matches(),
+        "A role's ARN has the form arn:aws:iam::ACCOUNT:role/NAME.");
+    require(!remote.getAccessKeyId().isEmpty(), "A role needs an access key that may assume it.");
+    require(
+        EXTERNAL_ID.matcher(remote.getExternalId()).matches(),
+        "An external ID has 2 to 1224 letters, digits and characters of _+=,.@:/-.");
+    if (!remote.getStsUrl().isEmpty()) {
+      url(remote.getStsUrl());
+    }
   }
 
   private static void url(String url) {
@@ -97,13 +122,15 @@ final class LinkChecks {
         given.getKind() == Link.Kind.PULL || given.getKind() == Link.Kind.PUSH,
         "The kind of the link must be PULL or PUSH. Subscribe creates the links of topics.");
 
+    String queue = Arn.queue(given.getQueue()).map(QueueName::name).orElse(given.getQueue());
     require(
-        QUEUE.matcher(given.getQueue()).matches(), "The local queue must be given by its name.");
+        QUEUE.matcher(queue).matches(), "The local queue must be given by its name or its ARN.");
     Link link =
         given.toBuilder()
-            .setName(given.getName().isEmpty() ? given.getQueue() : given.getName())
-            .setRemoteQueue(
-                given.getRemoteQueue().isEmpty() ? given.getQueue() : given.getRemoteQueue())
+            .clearAccount()
+            .setQueue(queue)
+            .setName(given.getName().isEmpty() ? queue : given.getName())
+            .setRemoteQueue(given.getRemoteQueue().isEmpty() ? queue : given.getRemoteQueue())
             .build();
     name("link", link.getName());
     name("remote", link.getRemote());
@@ -138,11 +165,15 @@ final class LinkChecks {
   }
 
   private static String source(Link link) {
-    return link.getKind() == Link.Kind.PULL ? remoteQueue(link) : link.getQueue();
+    return link.getKind() == Link.Kind.PULL ? remoteQueue(link) : localQueue(link);
   }
 
   private static String target(Link link) {
-    return link.getKind() == Link.Kind.PULL ? link.getQueue() : remoteQueue(link);
+    return link.getKind() == Link.Kind.PULL ? localQueue(link) : remoteQueue(link);
+  }
+
+  private static String localQueue(Link link) {
+    return link.getAccount() + ":" + link.getQueue();
   }
 
   /** A queue that is named once by its name and once by its ARN is left to the marks. */
@@ -158,7 +189,7 @@ final class LinkChecks {
 
   /** The error for a remote or a link that is not there. */
   static TernException missing(String what, String name) {
-    boolean isQuotable = NAME.matcher(name).matches() || Arn.queue(name).isPresent();
+    boolean isQuotable = FULL_NAME.matcher(name).matches() || Arn.queue(name).isPresent();
     return new TernException(
         ErrorCode.RESOURCE_NOT_FOUND,
         "There is no " + what + " " + (isQuotable ? name : "of that name") + ".");

@@ -57,9 +57,11 @@ record LinkDefinition(
     Map<String, String> stored = resource.attributes();
     QueueName queue = LinkKeys.localQueue(resource);
     String epoch = stored.getOrDefault(EPOCH, "");
+    String name = LinkKeys.name(resource.key());
     Link link =
         Link.newBuilder()
-            .setName(LinkKeys.name(resource.key()))
+            .setName(name)
+            .setAccount(name.startsWith(queue.account() + ":") ? queue.account() : "")
             .setKind(Link.Kind.valueOf(stored.getOrDefault(KIND, "")))
             .setQueue(queue.name())
             .setRemote(stored.getOrDefault(REMOTE, ""))
@@ -139,6 +141,11 @@ record LinkDefinition(
         grant,
         List.of(),
         actions.stream().map(action -> Permission.of(action, Arn.of(region, queue()))).toList());
+  }
+
+  /** Whether it belongs to that account, in a cluster whose own account is the other. */
+  boolean isOf(String asked, String ownAccount) {
+    return asked.equals(link.getAccount().isEmpty() ? ownAccount : link.getAccount());
   }
 
   boolean isPull() {

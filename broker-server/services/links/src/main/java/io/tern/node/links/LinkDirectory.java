@@ -59,6 +59,12 @@ final class LinkDirectory {
     return all(LinkKeys.link("")).map(this::parse).toList();
   }
 
+  List<LinkDefinition> linksOf(String account) {
+    return links().stream()
+        .filter(link -> link.isOf(account, node.directory().ownAccount()))
+        .toList();
+  }
+
   Optional<LinkDefinition> link(String name) {
     return mirror.resource(LinkKeys.link(name)).map(this::parse);
   }
@@ -90,8 +96,9 @@ final class LinkDirectory {
           Optional<LinkDefinition> existing = link(link.getName());
           if (existing.isEmpty()) {
             checkNew(link);
-            LinkDefinition created =
-                LinkDefinition.create(link, node.directory().ownAccount(), epoch, grant);
+            String account =
+                link.getAccount().isEmpty() ? node.directory().ownAccount() : link.getAccount();
+            LinkDefinition created = LinkDefinition.create(link, account, epoch, grant);
             return store.creation(LinkKeys.link(link.getName()), created).command();
           }
           LinkChecks.require(
@@ -99,7 +106,12 @@ final class LinkDirectory {
                   .clearPaused()
                   .build()
                   .equals(link.toBuilder().clearPaused().build()),
-              "A link named " + link.getName() + " already exists with other settings.");
+              "A link named "
+                  + link.getName()
+                  + " already exists with other settings."
+                  + (existing.get().link().getKind() == link.getKind()
+                      ? ""
+                      : " It moves messages in the other direction: wait until its source is empty, and delete it first."));
           return null;
         });
   }

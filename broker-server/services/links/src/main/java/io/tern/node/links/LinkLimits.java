@@ -6,6 +6,10 @@ import io.tern.support.Backoff;
 final class LinkLimits {
   static final int REMOTES = 32;
   static final int LINKS = 500;
+
+  /** Queues of a remote in one list: a whole page of SQS, and more than can have links. */
+  static final int LISTED_QUEUES = 1_000;
+
   static final int URLS_OF_REMOTE = 8;
   static final int QUEUE_ARNS_OF_REMOTE = 32;
   static final int URL_CHARACTERS = 512;

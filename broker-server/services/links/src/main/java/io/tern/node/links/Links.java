@@ -18,6 +18,7 @@ import io.tern.proto.links.DeleteRemoteRequest;
 import io.tern.proto.links.DescribeLinkRequest;
 import io.tern.proto.links.LinksGrpc;
 import io.tern.proto.links.ListLinksRequest;
+import io.tern.proto.links.ListRemoteQueuesRequest;
 import io.tern.proto.links.ListRemotesRequest;
 import io.tern.proto.links.PutRemoteRequest;
 import io.tern.proto.links.UpdateLinkRequest;
@@ -69,22 +70,19 @@ public final class Links implements Service {
   @Override
   public List<ResourceType<?>> resourceTypes() {
     return List.of(
-        new ResourceType<>(REMOTE, caller -> visible(caller, remotes(caller))),
+        new ResourceType<>(REMOTE, this::remotes),
         new ResourceType<>(
             LinkDefinition.TYPE,
-            caller -> visible(caller, directory.links()),
+            caller -> directory.linksOf(caller.account()),
             new LinkWork(node, directory, runner)));
   }
 
+  /** Remotes belong to the cluster's own account. */
   private List<Resource.Plain> remotes(Caller caller) {
     return directory.remotes().stream()
+        .filter(_ -> caller.account().equals(node.directory().ownAccount()))
         .map(each -> new Resource.Plain(REMOTE.arn("", caller.account(), each.getName()), Map.of()))
         .toList();
-  }
-
-  /** Remotes and links belong to the cluster's own account. */
-  private <D> List<D> visible(Caller caller, List<D> all) {
-    return caller.account().equals(node.directory().ownAccount()) ? all : List.of();
   }
 
   @Override
@@ -114,18 +112,22 @@ public final class Links implements Service {
         new LinkedQueues(
             router.get(), node.directory(), node.metrics().resourceSamples(), clusterKey);
     runner.start(queues);
-    RemoteApi remoteApi = new RemoteApi(node, directory, topics);
-    LinkApi linkApi = new LinkApi(node, directory, remotes, runner, topics, queues);
+    LinkAccounts accounts = new LinkAccounts(node, authorizer);
+    RemoteApi remoteApi = new RemoteApi(node, directory, remotes, topics, accounts);
+    LinkApi linkApi = new LinkApi(node, directory, remotes, runner, topics, queues, accounts);
     OperationHandlers table = new OperationHandlers(OperationTable.TERN);
     table.add("PutRemote", PutRemoteRequest.class, blocking(remoteApi::put));
     table.add("DeleteRemote", DeleteRemoteRequest.class, blocking(remoteApi::delete));
     table.add("ListRemotes", ListRemotesRequest.class, blocking((_, _) -> remoteApi.list()));
+    table.add(
+        "ListRemoteQueues",
+        ListRemoteQueuesRequest.class,
+        blocking((_, asked) -> remoteApi.queues(asked)));
     table.add("CreateLink", CreateLinkRequest.class, blocking(linkApi::create));
     table.add("UpdateLink", UpdateLinkRequest.class, blocking(linkApi::update));
     table.add("DeleteLink", DeleteLinkRequest.class, blocking(linkApi::delete));
-    table.add(
-        "DescribeLink", DescribeLinkRequest.class, blocking((_, asked) -> linkApi.describe(asked)));
-    table.add("ListLinks", ListLinksRequest.class, blocking((_, _) -> linkApi.list()));
+    table.add("DescribeLink", DescribeLinkRequest.class, blocking(linkApi::describe));
+    table.add("ListLinks", ListLinksRequest.class, blocking(linkApi::list));
     return table;
   }
 

@@ -1,25 +1,34 @@
 package io.tern.node.links;
 
 import io.tern.node.api.Caller;
+import io.tern.node.api.Replies;
 import io.tern.node.outbound.WebAddress;
 import io.tern.node.service.NodeContext;
 import io.tern.proto.links.DeleteRemoteRequest;
 import io.tern.proto.links.DeleteRemoteResult;
+import io.tern.proto.links.ListRemoteQueuesRequest;
+import io.tern.proto.links.ListRemoteQueuesResult;
 import io.tern.proto.links.ListRemotesResult;
 import io.tern.proto.links.PutRemoteRequest;
 import io.tern.proto.links.PutRemoteResult;
 import io.tern.proto.links.Remote;
+import io.tern.proto.sqs.ListQueuesRequest;
+import io.tern.proto.sqs.ListQueuesResult;
 import io.tern.state.Arn;
+import io.tern.state.FeatureLevel;
 import io.tern.state.TopicDefinitionCommand;
 import io.tern.state.catalogue.ResourceDefinition;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** PutRemote, DeleteRemote and ListRemotes. They block, on a virtual thread of their own. */
-record RemoteApi(NodeContext node, LinkDirectory directory, TopicLinks topics) {
-  private static final Pattern AWS_HOST =
-      Pattern.compile("sqs(?:-fips)?\\.([a-z0-9-]+)\\.(?:amazonaws\\.com(?:\\.cn)?|api\\.aws)");
-
+/** The operations on remotes. They block, on a virtual thread of their own. */
+record RemoteApi(
+    NodeContext node,
+    LinkDirectory directory,
+    RemoteClients remotes,
+    TopicLinks topics,
+    LinkAccounts accounts) {
   PutRemoteResult put(Caller caller, PutRemoteRequest request) {
     Remote given = request.getRemote();
     Remote remote =
@@ -28,6 +37,10 @@ record RemoteApi(NodeContext node, LinkDirectory directory, TopicLinks topics) {
     directory.edit(
         caller,
         () -> {
+          if (!remote.getRoleArn().isEmpty()) {
+            Replies.requireLevel(node.mirror(), FeatureLevel.ACCOUNTS);
+          }
+          checkUsers(caller, remote.getName());
           remote.getQueueArnsList().forEach(this::checkNotLocal);
           LinkChecks.amongRemotes(remote, directory.remotes());
           long revision =
@@ -39,11 +52,21 @@ record RemoteApi(NodeContext node, LinkDirectory directory, TopicLinks topics) {
     return PutRemoteResult.getDefaultInstance();
   }
 
+  /** A remote's settings decide where the messages of every account with a link to it go. */
+  private void checkUsers(Caller caller, String remote) {
+    Set<String> checked = new HashSet<>();
+    for (LinkDefinition link : directory.links()) {
+      if (link.link().getRemote().equals(remote) && checked.add(link.account())) {
+        var _ = accounts.actingOn(caller, link);
+      }
+    }
+  }
+
   /** The one in an address such as sqs.eu-west-1.amazonaws.com, or else the cluster's own. */
   private String region(Remote remote) {
     return remote.getUrlsList().stream()
         .flatMap(url -> WebAddress.parse(url).stream())
-        .map(address -> AWS_HOST.matcher(address.host()))
+        .map(address -> RemoteDefinition.AWS_HOST.matcher(address.host()))
         .filter(Matcher::matches)
         .map(host -> host.group(1))
         .findFirst()
@@ -74,6 +97,37 @@ record RemoteApi(NodeContext node, LinkDirectory directory, TopicLinks topics) {
           return new TopicDefinitionCommand.RemoveResource(remote.key());
         });
     return DeleteRemoteResult.getDefaultInstance();
+  }
+
+  ListRemoteQueuesResult queues(ListRemoteQueuesRequest request) {
+    directory.upToDate().join();
+    if (directory.remote(request.getRemote()).isEmpty()) {
+      throw LinkChecks.missing("remote", request.getRemote());
+    }
+    ListQueuesRequest.Builder question =
+        ListQueuesRequest.newBuilder().setMaxResults(LinkLimits.LISTED_QUEUES);
+    if (!request.getPrefix().isEmpty()) {
+      question.setQueueNamePrefix(request.getPrefix());
+    }
+    try {
+      ListQueuesResult page =
+          remotes
+              .of(request.getRemote())
+              .call("ListQueues", question.build(), ListQueuesResult.class);
+      LinkChecks.require(
+          page.getNextToken().isEmpty() && page.getQueueUrlsCount() < LinkLimits.LISTED_QUEUES,
+          "The remote has "
+              + LinkLimits.LISTED_QUEUES
+              + " or more such queues. Give a longer prefix.");
+      return ListRemoteQueuesResult.newBuilder()
+          .addAllNames(
+              page.getQueueUrlsList().stream()
+                  .map(url -> url.substring(url.lastIndexOf('/') + 1))
+                  .toList())
+          .build();
+    } catch (LinkFailure failure) {
+      throw Replies.invalid("The remote's queues cannot be listed: " + failure.reason());
+    }
   }
 
   ListRemotesResult list() {

@@ -2,6 +2,7 @@ package io.tern.node.links;
 
 import io.tern.node.catalogue.LinkKeys;
 import io.tern.node.config.DeliveryConfig;
+import io.tern.node.outbound.WebAddress;
 import io.tern.node.secrets.EncryptedDefinitions;
 import io.tern.node.secrets.Keyring;
 import io.tern.proto.links.Remote;
@@ -13,9 +14,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** A remote as the catalogue stores it, with its secret decrypted. */
 record RemoteDefinition(Remote settings, RemoteSecret secret) {
+  /** The group is the region. */
+  static final Pattern AWS_HOST =
+      Pattern.compile("sqs(?:-fips)?\\.([a-z0-9-]+)\\.(?:amazonaws\\.com(?:\\.cn)?|api\\.aws)");
+
+  private static final String ROLE = "role";
+  private static final String EXTERNAL_ID = "externalId";
+  private static final String STS_URL = "stsUrl";
   private static final String URLS = "urls";
   private static final String REGION = "region";
   private static final String ACCESS_KEY_ID = "accessKeyId";
@@ -28,6 +37,9 @@ record RemoteDefinition(Remote settings, RemoteSecret secret) {
         .addAllUrls(stored.getOrDefault(URLS, "").lines().toList())
         .setRegion(stored.getOrDefault(REGION, ""))
         .setAccessKeyId(stored.getOrDefault(ACCESS_KEY_ID, ""))
+        .setRoleArn(stored.getOrDefault(ROLE, ""))
+        .setExternalId(stored.getOrDefault(EXTERNAL_ID, ""))
+        .setStsUrl(stored.getOrDefault(STS_URL, ""))
         .addAllQueueArns(stored.getOrDefault(LinkKeys.QUEUE_ARNS, "").lines().toList())
         .build();
   }
@@ -46,6 +58,11 @@ record RemoteDefinition(Remote settings, RemoteSecret secret) {
     attributes.put(URLS, String.join("\n", settings.getUrlsList()));
     attributes.put(REGION, settings.getRegion());
     attributes.put(ACCESS_KEY_ID, settings.getAccessKeyId());
+    if (!settings.getRoleArn().isEmpty()) {
+      attributes.put(ROLE, settings.getRoleArn());
+      attributes.put(EXTERNAL_ID, settings.getExternalId());
+      attributes.put(STS_URL, settings.getStsUrl());
+    }
     attributes.put(LinkKeys.QUEUE_ARNS, String.join("\n", settings.getQueueArnsList()));
     attributes.put(
         EncryptedDefinitions.SERVICE_SECRET,
@@ -57,6 +74,15 @@ record RemoteDefinition(Remote settings, RemoteSecret secret) {
 
   String name() {
     return settings.getName();
+  }
+
+  /** Where the role is assumed while SQS is called at that URL. Tern serves both at one address. */
+  String stsUrl(String sqsUrl) {
+    if (!settings.getStsUrl().isEmpty()) {
+      return settings.getStsUrl();
+    }
+    boolean isAws = AWS_HOST.matcher(WebAddress.parse(sqsUrl).orElseThrow().host()).matches();
+    return isAws ? sqsUrl.replaceFirst("(?i)//sqs", "//sts") : sqsUrl;
   }
 
   /** Empty if requests are not signed. */

@@ -51,6 +51,54 @@ class GoldenLinksTest {
   }
 
   @Test
+  void aRemoteWithARole() {
+    RemoteDefinition remote =
+        new RemoteDefinition(
+            Remote.newBuilder()
+                .setName("far")
+                .setRoleArn("r")
+                .setExternalId("e")
+                .setStsUrl("https://s.example.com")
+                .build(),
+            RemoteSecret.getDefaultInstance());
+    ResourceDefinition stored = stored(remote.put(0, new Keyring()));
+
+    assertThat(stored.attributes())
+        .containsAllEntriesOf(
+            Map.of("role", "r", "externalId", "e", "stsUrl", "https://s.example.com"));
+    assertThat(RemoteDefinition.of(stored, new Keyring())).isEqualTo(remote);
+  }
+
+  @Test
+  void withoutAnStsUrlARoleIsAssumedBesideTheRemote() {
+    RemoteDefinition remote =
+        new RemoteDefinition(Remote.getDefaultInstance(), RemoteSecret.getDefaultInstance());
+
+    assertThat(remote.stsUrl("https://sqs.eu-west-1.amazonaws.com"))
+        .isEqualTo("https://sts.eu-west-1.amazonaws.com");
+    assertThat(remote.stsUrl("https://sqs.example.com")).isEqualTo("https://sqs.example.com");
+  }
+
+  @Test
+  void aLinkOfAnotherAccount() {
+    Link link =
+        Link.newBuilder()
+            .setName("111111111111:q")
+            .setAccount("111111111111")
+            .setKind(Link.Kind.PULL)
+            .setQueue("q")
+            .build();
+    ResourceDefinition stored =
+        stored(
+            new LinkDefinition(
+                link, "111111111111", "one", 70, 0, ConnectorGrant.getDefaultInstance()));
+
+    assertThat(stored.key().name()).isEqualTo("6/link/111111111111:q");
+    assertThat(stored.attributes()).containsEntry("account", "111111111111");
+    assertThat(LinkDefinition.of(stored, "one").link()).isEqualTo(link);
+  }
+
+  @Test
   void aLink() {
     Link link =
         Link.newBuilder()

@@ -31,6 +31,9 @@ class LinkChecksTest {
         "remote { access_key_id: 'A,B' } secret { secret_access_key: 's' }| access key ID is not valid",
         "remote { access_key_id: 'A' } secret { secret_access_key: 's\\nt' }| printable ASCII",
         "remote { queue_arns: 'arn:aws:sqs:*:111111111111:q' }| only the name may end in *",
+        "remote { role_arn: 'mover' }| A role's ARN has the form",
+        "remote { role_arn: 'arn:aws:iam::1:role/r' }| A role needs an access key",
+        "remote { external_id: 'id' }| needs a role",
         "remote { queue_arns: '*' }| only the name may end in *"
       })
   void aRemote(String change, String cause) throws TextFormat.ParseException {
@@ -55,7 +58,7 @@ class LinkChecksTest {
   @ParameterizedTest
   @CsvSource({
     "TOPIC, q, q, must be PULL or PUSH",
-    "PULL, http://host/q, q, given by its name.",
+    "PULL, http://host/q, q, local queue must be given by its name or its ARN",
     "PULL, q, http://host/q, by its name or its ARN",
     "PUSH, q.fifo, q, or both standard"
   })
@@ -76,6 +79,13 @@ class LinkChecksTest {
         .hasMessage("Link a-x already takes the messages of that queue.");
     assertThatThrownBy(() -> LinkChecks.amongLinks(link(Link.Kind.PULL, "a", "y"), chain))
         .hasMessage("The link would form a loop with a-x, b-x, b-y.");
+  }
+
+  @Test
+  void queuesOfOneNameInTwoAccountsAreDifferentSources() {
+    LinkChecks.amongLinks(
+        link(Link.Kind.PUSH, "a", "y").toBuilder().setAccount("111111111111").build(),
+        List.of(link(Link.Kind.PUSH, "a", "x")));
   }
 
   @Test
