@@ -31,7 +31,7 @@ record AuditedCall(
 
   /** An operation of another name is taken for one that changes something. */
   private static final Pattern LOOKS =
-      Pattern.compile("\\w+:(Get(?!SessionToken)|List|Describe|Check|Query|Scan)\\w*");
+      Pattern.compile("\\w+:(Get(?!SessionToken)|List|Describe|Check|Review|Query|Scan)\\w*");
 
   /** Remembers what follows from a descriptor: one entry for each operation that was called. */
   private static final Map<Descriptor, AuditedCall> BY_REQUEST = new ConcurrentHashMap<>();

@@ -46,7 +46,7 @@ record PulledDeadLetters(CatalogueMirror mirror, LinkDirectory directory, LinkDe
     return mirror
         .find(queue)
         .map(found -> RedrivePolicy.of(found.attributes()))
-        .filter(policy -> policy.target().equals(link.queue()))
+        .filter(policy -> link.queue().equals(policy.target()))
         .isPresent();
   }
 }
