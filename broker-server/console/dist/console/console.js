@@ -552,7 +552,7 @@ var SHAPES = {
   Role: { account: [""], name: [""], path: [""], trust: [""], policies: [[]], boundary: [""], longestSeconds: [0], id: [""], callsPerSecond: [0], bytesPerSecond: [0] },
   IdentityProvider: { name: [""], issuer: [""], audiences: [[]], keys: [""] },
   AccessKey: { id: [""], account: [""], user: [""], secret: [""], disabled: [!1], made: [0], callsPerSecond: [0], bytesPerSecond: [0], lastUsed: [0] },
-  LinksLink: { name: [""], kind: ["KIND_UNSPECIFIED"], queue: [""], remote: [""], remoteQueue: [""], paused: [!1] },
+  LinksLink: { name: [""], kind: ["KIND_UNSPECIFIED"], queue: [""], remote: [""], remoteQueue: [""], paused: [!1], account: [""] },
   TraceEvent: { millis: [0], state: ["UNKNOWN"], location: [""], reason: [""] },
   DeliveryFailure: { sender: [""], target: [""], reason: [""], outcome: ["RETRYING"], failedMillis: [0], dueMillis: [0], resolved: [!1] },
   EventsInputTransformer: { InputPathsMap: [{}] },

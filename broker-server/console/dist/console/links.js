@@ -11,6 +11,7 @@ import {
   Table,
   Text,
   a,
+  accountHref,
   call,
   count,
   nameOf,
@@ -30,7 +31,10 @@ var STATES = {
   LOOP: ["BAD", "Loop"]
 }, REMOTES_EVERY_MILLIS = 3e4;
 function End({ link, isSource }) {
-  return link ? isSource === (link.kind === "PULL") ? a(Text, { children: `${link.remote}/${nameOf(link.remoteQueue)}` }) : a("a", { href: queueHref(link.queue), children: link.queue }) : null;
+  if (!link) return null;
+  if (isSource === (link.kind === "PULL")) return a(Text, { children: `${link.remote}/${nameOf(link.remoteQueue)}` });
+  let queue = queueHref(link.queue);
+  return a("a", { href: link.account ? accountHref(link.account, queue) : queue, children: link.queue });
 }
 function State({ state, problem }) {
   let [severity, word] = STATES[state];

@@ -63,7 +63,11 @@ class TeamLimitsTest {
     Team(Visitor who) {
       clients =
           node.nodes().stream()
-              .map(each -> AwsClients.client(withoutRetries(SqsClient.builder()), each.address().endpoint(), who.credentials()))
+              .map(each ->
+                  AwsClients.client(
+                      withoutRetries(SqsClient.builder()),
+                      each.address().endpoint(),
+                      who.credentials()))
               .toList();
     }
 
@@ -107,17 +111,24 @@ class TeamLimitsTest {
       AtomicBoolean isOver = new AtomicBoolean();
       CompletableFuture<?>[] flood =
           IntStream.range(0, FLOOD_THREADS)
-              .mapToObj(n -> CompletableFuture.runAsync(() -> flood(noisy, n, isOver), Thread::startVirtualThread))
+              .mapToObj(n ->
+                  CompletableFuture.runAsync(
+                      () -> flood(noisy, n, isOver), Thread::startVirtualThread))
               .toArray(CompletableFuture<?>[]::new);
       try {
-        await().atMost(WITHIN).until(() -> node.tern("account", "list").contains("20 of 20") && noisy.throttled.get() > 500);
-        System.out.println("p99 of the quiet team: alone " + alone + ", beside the flood " + p99(quiet));
+        await()
+            .atMost(WITHIN)
+            .until(() ->
+                node.tern("account", "list").contains("20 of 20") && noisy.throttled.get() > 500);
+        System.out.println(
+            "p99 of the quiet team: alone " + alone + ", beside the flood " + p99(quiet));
       } finally {
         isOver.set(true);
       }
       CompletableFuture.allOf(flood).join();
       assertThat(quiet.throttled).hasValue(0);
-      System.out.println("the flood: " + noisy.served + " served, " + noisy.throttled + " throttled");
+      System.out.println(
+          "the flood: " + noisy.served + " served, " + noisy.throttled + " throttled");
       assertThat(node.tern("queue", "list", "--account", "noisy").lines()).hasSize(1 + 20);
       node.awaitOutput(node.owner, "overview", "The account " + NOISY + " has reached");
 
@@ -157,7 +168,10 @@ class TeamLimitsTest {
       List<String> receipts = new ArrayList<>();
       Stream.<Runnable>of(
               () -> sqs.sendMessage(r -> r.queueUrl("orders").messageBody("tea")),
-              () -> sqs.receiveMessage(r -> r.queueUrl("orders").waitTimeSeconds(20)).messages().forEach(each -> receipts.add(each.receiptHandle())),
+              () ->
+                  sqs.receiveMessage(r -> r.queueUrl("orders").waitTimeSeconds(20))
+                      .messages()
+                      .forEach(each -> receipts.add(each.receiptHandle())),
               () -> sqs.deleteMessage(r -> r.queueUrl("orders").receiptHandle(receipts.getFirst())))
           .forEach(request -> {
             long start = System.nanoTime();
@@ -165,7 +179,6 @@ class TeamLimitsTest {
             nanos.add(System.nanoTime() - start);
           });
     }
-    System.out.println("median " + nanos.stream().sorted().toList().get(nanos.size() / 2) / 1000);
     return Duration.ofNanos(nanos.stream().sorted().toList().get(nanos.size() * 99 / 100));
   }
 
@@ -176,7 +189,12 @@ class TeamLimitsTest {
             .formatted(ClosedNode.policy("Allow", "sts:*", "'*'")));
     List<Visitor> sessions =
         IntStream.range(0, 40)
-            .mapToObj(n -> node.owner.in(node.owner.call("sts AssumeRole", "RoleArn=" + ClosedNode.ROLES + "pods", "RoleSessionName=pod" + n)))
+            .mapToObj(n ->
+                node.owner.in(
+                    node.owner.call(
+                        "sts AssumeRole",
+                        "RoleArn=" + ClosedNode.ROLES + "pods",
+                        "RoleSessionName=pod" + n)))
             .toList();
 
     assertThat(sessions.stream().map(each -> each.call("sqs ListQueues").text()))
@@ -187,17 +205,35 @@ class TeamLimitsTest {
   @Test
   void streamsAndOtherResourcesHaveLimitsToo() {
     String account = "333333333333";
-    node.declare("accounts { id: '%s' max_stream_bytes: 1000 max_resources: 1 }".formatted(account));
+    node.declare(
+        "accounts { id: '%s' max_stream_bytes: 1000 max_resources: 1 }".formatted(account));
     Visitor who = node.user(account, "streaming", "*", List.of("*"));
-    try (KinesisClient kinesis = AwsClients.client(withoutRetries(KinesisClient.builder()), node.address().endpoint(), who.credentials());
-        SnsClient sns = AwsClients.client(withoutRetries(SnsClient.builder()), node.address().endpoint(), who.credentials())) {
+    try (KinesisClient kinesis =
+            AwsClients.client(
+                withoutRetries(KinesisClient.builder()),
+                node.address().endpoint(),
+                who.credentials());
+        SnsClient sns =
+            AwsClients.client(
+                withoutRetries(SnsClient.builder()),
+                node.address().endpoint(),
+                who.credentials())) {
       kinesis.createStream(r -> r.streamName("clicks").shardCount(1));
-      Runnable put = () -> kinesis.putRecord(r -> r.streamName("clicks").partitionKey("k").data(SdkBytes.fromByteArray(new byte[2_000])));
+      Runnable put =
+          () ->
+              kinesis.putRecord(r ->
+                  r.streamName("clicks")
+                      .partitionKey("k")
+                      .data(SdkBytes.fromByteArray(new byte[2_000])));
       put.run();
 
-      assertThrottled(() -> kinesis.createStream(r -> r.streamName("more").shardCount(1)), "maximum of 1 resources");
+      assertThrottled(
+          () -> kinesis.createStream(r -> r.streamName("more").shardCount(1)),
+          "maximum of 1 resources");
       assertThrottled(() -> sns.createTopic(r -> r.name("more")), "maximum of 1 resources");
-      await().atMost(WITHIN).untilAsserted(() -> assertThrottled(put, "have reached their maximum size"));
+      await()
+          .atMost(WITHIN)
+          .untilAsserted(() -> assertThrottled(put, "have reached their maximum size"));
       node.declare("accounts { id: '%s' }".formatted(account));
       put.run();
     }
@@ -205,22 +241,33 @@ class TeamLimitsTest {
 
   private static void assertThrottled(Runnable request, String reason) {
     assertThatThrownBy(request::run)
-        .isInstanceOfSatisfying(AwsServiceException.class, each -> assertThat(each.awsErrorDetails().errorCode()).containsPattern("Throttl|Exceeded"))
+        .isInstanceOfSatisfying(
+            AwsServiceException.class,
+            each ->
+                assertThat(each.awsErrorDetails().errorCode()).containsPattern("Throttl|Exceeded"))
         .hasMessageContaining(reason);
   }
 
   @Test
-  void moreThanAThousandAccountsAreListedAndShareBoundedSeries() throws IOException, GeneralSecurityException {
+  void moreThanAThousandAccountsAreListedAndShareBoundedSeries()
+      throws IOException, GeneralSecurityException {
     try (ClosedNode single = new ClosedNode("many-accounts")) {
       String accounts =
           IntStream.range(0, 1_200)
-              .mapToObj(n -> "'9%011d': {name: team-%d, callsPerSecond: 5, maxResources: 9}".formatted(n, n))
+              .mapToObj(n ->
+                  "'9%011d': {name: team-%d, callsPerSecond: 5, maxResources: 9}".formatted(n, n))
               .collect(Collectors.joining(", ", "---\n{format: tern, access: {accounts: {", "}}}"));
       Path file = Files.writeString(single.log().resolveSibling("accounts.yaml"), accounts);
       assertThat(single.tern("access", "apply", file.toString())).contains("created");
 
-      assertThat(single.tern("account", "list").lines().filter(line -> line.contains("0 of 9"))).hasSize(1_200);
-      String page = await().atMost(WITHIN).until(() -> single.owner.page("/metrics").body(), text -> text.contains("account=\"(others)\""));
+      assertThat(single.tern("account", "list").lines().filter(line -> line.contains("0 of 9")))
+          .hasSize(1_200);
+      String page =
+          await()
+              .atMost(WITHIN)
+              .until(
+                  () -> single.owner.page("/metrics").body(),
+                  text -> text.contains("account=\"(others)\""));
       assertThat(page.lines().filter(line -> line.startsWith("tern_account_"))).hasSize(7 * 1_001);
     }
   }

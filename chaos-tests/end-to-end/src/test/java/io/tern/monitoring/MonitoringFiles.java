@@ -36,7 +36,7 @@ final class MonitoringFiles {
                   .asText()
                   .replace("$job", "tern")
                   .replace("$account", "000000000000")
-.replace("$queue", name)
+                  .replace("$queue", name)
                   .replace("$topic", name)
                   .replace("$stream", name)
                   .replace("$__rate_interval", "20s"));

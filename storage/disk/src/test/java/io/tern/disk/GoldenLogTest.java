@@ -2,6 +2,7 @@ package io.tern.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tern.state.Change;
 import io.tern.state.Command;
 import io.tern.state.Entry;
 import io.tern.state.EntryRunner;
@@ -16,6 +17,7 @@ import io.tern.state.index.IndexCache;
 import io.tern.state.partition.PartitionMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -174,6 +176,34 @@ class GoldenLogTest {
         .anyMatch(DeletedQueue::isDeleted)
         .anyMatch(queue -> queue.pausedUntilMillis() > 0);
     assertThat(machine.hash()).isEqualTo(0x79fc_800a_d62d_96f7L);
+  }
+
+  @Test
+  void aPulledDeadLetter() throws IOException {
+    PartitionMachine machine = PartitionMachine.empty();
+    replay("logic-37-partition", machine);
+    Entry tmp =
+        new Entry(
+            machine.image().clock(),
+            List.of(
+                new Command.AdvanceLogic(38),
+                new Command.SendMessage(
+                    machine.image().queues().stream()
+                        .map(q -> q.queue())
+                        .filter(q -> !machine.queue(q).settings().fifo())
+                        .findFirst()
+                        .orElseThrow(),
+                    0,
+                    "",
+                    null,
+                    Samples.text("tea"),
+                    new io.tern.state.QueueName("1", "orders"))));
+    System.out.println("HEX " + HexFormat.of().formatHex(CommandCodec.encode(tmp)));
+    Entry entry = tmp;
+
+    assertThat(new EntryRunner(machine, (_, _) -> {}).run(entry).changes())
+        .hasAtLeastOneElementOfType(Change.MessageArrived.class);
+    assertThat(machine.hash()).isEqualTo(0L);
   }
 
   private void replayWithCheckpoint(String name, ReplicatedMachine machine) throws IOException {

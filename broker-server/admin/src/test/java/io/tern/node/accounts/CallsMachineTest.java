@@ -44,14 +44,22 @@ class CallsMachineTest {
     String counts = "120b0a01611001180220032801";
     machine.load(CallsMachine.STORAGE.codec().decodeImage(bytes(counts)));
     CallBatch batch =
-        CallsMachine.STORAGE.codec().decodeCommand(bytes("0a0e0a016e1107000000000000001801" + counts));
+        CallsMachine.STORAGE
+            .codec()
+            .decodeCommand(bytes("0a0e0a016e1107000000000000001801" + counts));
     CallBatch change = machine.changes(batch).getFirst();
 
     assertThat(change.getId())
         .isEqualTo(BatchId.newBuilder().setNode("n").setRun(7).setNumber(1).build());
     assertThat(change.getCountsList())
         .containsExactly(
-            CallCounts.newBuilder().setAccount("a").setRequests(2).setRequestBytes(4).setThrottled(6).setOverRate(2).build());
+            CallCounts.newBuilder()
+                .setAccount("a")
+                .setRequests(2)
+                .setRequestBytes(4)
+                .setThrottled(6)
+                .setOverRate(2)
+                .build());
     assertThat(machine.hash(change)).isEqualTo(0x44a20337L);
   }
 
