@@ -182,28 +182,12 @@ class GoldenLogTest {
   void aPulledDeadLetter() throws IOException {
     PartitionMachine machine = PartitionMachine.empty();
     replay("logic-37-partition", machine);
-    Entry tmp =
-        new Entry(
-            machine.image().clock(),
-            List.of(
-                new Command.AdvanceLogic(38),
-                new Command.SendMessage(
-                    machine.image().queues().stream()
-                        .map(q -> q.queue())
-                        .filter(q -> !machine.queue(q).settings().fifo())
-                        .findFirst()
-                        .orElseThrow(),
-                    0,
-                    "",
-                    null,
-                    Samples.text("tea"),
-                    new io.tern.state.QueueName("1", "orders"))));
-    System.out.println("HEX " + HexFormat.of().formatHex(CommandCodec.encode(tmp)));
-    Entry entry = tmp;
+    String hex = "08d6fb6d108dfc6d1a05da0c0208261a160a1408011a03746561320b0a013112066f7264657273";
+    Entry entry = CommandCodec.decodeEntry(HexFormat.of().parseHex(hex));
 
     assertThat(new EntryRunner(machine, (_, _) -> {}).run(entry).changes())
         .hasAtLeastOneElementOfType(Change.MessageArrived.class);
-    assertThat(machine.hash()).isEqualTo(0L);
+    assertThat(machine.hash()).isEqualTo(0xddd2_6c43_58b6_5ca5L);
   }
 
   private void replayWithCheckpoint(String name, ReplicatedMachine machine) throws IOException {
