@@ -22,7 +22,6 @@ final class NodeConsole {
     // Statistics of the queues and of the cluster.
     StatsApi figures = stats.figures(members.reach(), queues, apis, services.resourceTypes());
     figures.addTo(table);
-    new AccountsApi(figures, services.usage()).addTo(table);
 
     // Messages as they lie in a queue.
     apis.sqs()
@@ -30,8 +29,10 @@ final class NodeConsole {
 
     services.sqs().addControlsTo(table, apis.authorizer());
     // Topics, the resources of all services, and what feeds what.
-    new ResourceApi(figures, services.sns().consoleOperations(apis.authorizer(), figures::of))
-        .addTo(table);
+    ResourceApi resources =
+        new ResourceApi(figures, services.sns().consoleOperations(apis.authorizer(), figures::of));
+    resources.addTo(table);
+    new AccountsApi(figures, resources, services.usage()).addTo(table);
 
     // What the console's page shows of users, keys and policies.
     table.add(

@@ -78,7 +78,6 @@ public final class ApplyAccess implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    client.refuseAccount("an access file names its accounts");
     return unattended.run(console, this::attempt);
   }
 

@@ -29,7 +29,6 @@ public final class ExportAccess implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    client.refuseAccount("it exports all accounts");
     return client.run(session -> {
       DescribeAccessResult access =
           session.access().describeAccess(DescribeAccessRequest.getDefaultInstance());

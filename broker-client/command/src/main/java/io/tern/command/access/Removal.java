@@ -14,6 +14,10 @@ final class Removal {
   private Removal() {}
 
   static Answer of(Console console, Session session, AccessKind kind, String name, boolean force) {
+    if (kind == AccessKind.KEY && !session.otherAccount().isEmpty()) {
+      // A key's ID is unique in the cluster, so the node would not compare its account.
+      var _ = KeyState.find(session, name);
+    }
     AccessObject object =
         AccessObject.newBuilder()
             .setKind(kind)

@@ -104,7 +104,6 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    client.refuseAccount("it measures a queue of its own");
     MessageCycle.Shape shape = shape();
     return client.ask(
         console,

@@ -73,7 +73,7 @@ public final class ListAccounts implements Callable<Integer> {
       lines.add("calls are counted and limited only while authentication is required");
     }
     if (all.getIncomplete()) {
-      lines.add("a partition did not answer, so some figures are too low");
+      lines.add("some figures or conditions are missing; ask again in a moment");
     }
     return new Answer(
         lines,

@@ -7,6 +7,7 @@ import io.tern.command.output.Value;
 import io.tern.command.rpc.ClientOptions;
 import io.tern.proto.links.DeleteLinkRequest;
 import io.tern.support.rpc.Failures;
+import io.tern.support.rpc.OtherAccounts;
 import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.util.List;
@@ -57,7 +58,14 @@ public final class DeleteLink implements Callable<Integer> {
           "nothing was deleted; run 'tern link wait' first, or add --force to leave messages behind: ",
           problems);
     }
-    return new LinkJob(console, choice).run("deleted", names, name -> delete(session, name));
+    LinkJob job = new LinkJob(console, choice);
+    if (!forces) {
+      new LinkableQueues(session, choice).noteUnpulled(job);
+    }
+    Answer answer = job.run("deleted", names, name -> delete(session, name));
+    return names.isEmpty()
+        ? OtherAccounts.note(session).map(answer::andLine).orElse(answer)
+        : answer;
   }
 
   private Answer delete(Session session, String name) {

@@ -2,6 +2,7 @@ package io.tern.command.link;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.StatusRuntimeException;
+import io.tern.proto.links.Link;
 import io.tern.proto.links.ListRemoteQueuesRequest;
 import io.tern.proto.sqs.GetQueueAttributesRequest;
 import io.tern.proto.sqs.GetQueueAttributesResult;
@@ -10,6 +11,7 @@ import io.tern.support.rpc.Failures;
 import io.tern.support.rpc.QueueNames;
 import io.tern.support.rpc.RpcLimits;
 import io.tern.support.rpc.Session;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +56,30 @@ record LinkableQueues(Session session, LinkChoice choice) {
   /** The local queues that a prefix selects, and that have no link. */
   List<String> unlinked() {
     return choice.prefixes().isEmpty() ? List.of() : withoutLinks(this::local);
+  }
+
+  /** Names the queues that a prefix selects at the remotes of pull links, and that have no link. */
+  void noteUnpulled(LinkJob job) {
+    if (choice.prefixes().isEmpty()) {
+      return;
+    }
+    List<Link> links = AccountLinks.list(session);
+    links.stream()
+        .filter(link -> link.getKind() == Link.Kind.PULL)
+        .map(Link::getRemote)
+        .distinct()
+        .forEach(remote -> {
+          try {
+            List<String> left = new ArrayList<>(at(remote));
+            links.stream()
+                .filter(link -> link.getRemote().equals(remote))
+                .forEach(link -> left.remove(QueueNames.of(link.getRemoteQueue())));
+            job.note(
+                "these queues of " + remote + " have no link, so their messages stay there", left);
+          } catch (StatusRuntimeException _) {
+            job.note("queues without a link could not be looked for at", List.of(remote));
+          }
+        });
   }
 
   /** The dead-letter queues of these local queues that have no link. */

@@ -74,6 +74,7 @@ public final class WaitForLink implements Callable<Integer> {
     job.note(
         "these queues have no link, and are not waited for",
         new LinkableQueues(session, choice).unlinked());
+    new LinkableQueues(session, choice).noteUnpulled(job);
     ProgressBar progress = ProgressBar.on(console);
     try {
       return job.together(

@@ -120,10 +120,10 @@ public final class ReceiveMessages implements Callable<Integer> {
 
   private void receive(Session session, String url, int most, ItemStream items) throws IOException {
     while (received < most) {
+      int wanted = (int) Math.min(most - received, 10);
       List<Message> messages =
-          session
-              .sqs(RpcLimits.POLL_SECONDS)
-              .receiveMessage(request(url, (int) Math.min(most - received, 10)))
+          Throttling.retry(
+                  () -> session.sqs(RpcLimits.POLL_SECONDS).receiveMessage(request(url, wanted)))
               .getMessagesList();
       for (Message message : messages) {
         ReceivedMessage printed = new ReceivedMessage(message);
@@ -170,7 +170,7 @@ public final class ReceiveMessages implements Callable<Integer> {
               .setReceiptHandle(messages.get(i).getReceiptHandle()));
     }
     List<BatchResultErrorEntry> failed =
-        session.sqs().deleteMessageBatch(request.build()).getFailedList();
+        Throttling.retry(() -> session.sqs().deleteMessageBatch(request.build())).getFailedList();
     if (!failed.isEmpty()) {
       throw CommandFailure.refused(
           failed.size() + " messages were not deleted: " + failed.getFirst().getMessage());

@@ -89,10 +89,14 @@ final class Sending {
       return 0;
     }
     SendMessageBatchResult result =
-        session
-            .sqs()
-            .sendMessageBatch(
-                SendMessageBatchRequest.newBuilder().setQueueUrl(url).addAllEntries(batch).build());
+        Throttling.retry(() ->
+            session
+                .sqs()
+                .sendMessageBatch(
+                    SendMessageBatchRequest.newBuilder()
+                        .setQueueUrl(url)
+                        .addAllEntries(batch)
+                        .build()));
     batch.clear();
     for (SendMessageBatchResultEntry entry : inOrder(result.getSuccessfulList())) {
       sent++;

@@ -16,11 +16,16 @@ import io.tern.support.rpc.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** The options of every command that asks a cluster, and the way it does so. */
 public final class ClientOptions {
+  private static final Pattern OF_CLUSTER =
+      Pattern.compile("tern (cluster|encryption|remote|bench|access (?!check)).*");
+
   @CommandLine.Option(
       names = "--endpoint",
       paramLabel = "HOST:PORT",
@@ -90,15 +95,20 @@ public final class ClientOptions {
       order = 106,
       description =
           "Acts in the account with this ID or name, instead of your own. That needs the"
-              + " permission tern:ActInAccount, and is audited.")
+              + " permission tern:ActInAccount, and is audited. Commands about the whole cluster refuse it.")
+  void chooseAccount(@Nullable String chosen) {
+    CommandLine.Model.CommandSpec spec = Objects.requireNonNull(command);
+    if (chosen != null && OF_CLUSTER.matcher(spec.qualifiedName()).matches()) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(), "this command is about the whole cluster, and takes no --account");
+    }
+    account = chosen;
+  }
+
   private @Nullable String account;
 
-  /** Refuses {@code --account} for a command that would ignore it. */
-  public void refuseAccount(String reason) {
-    if (account != null) {
-      throw CommandFailure.usage("this command does not take --account, because " + reason);
-    }
-  }
+  @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
+  private CommandLine.Model.@Nullable CommandSpec command;
 
   /** TLS or plain text, for all connections of this command. */
   public ChannelCredentials transport() {

@@ -1,5 +1,7 @@
 package io.tern.node.access;
 
+import java.util.Map;
+
 /** Says who sends when one of the node's services calls the handlers of another. */
 public final class ServiceIdentities {
   private ServiceIdentities() {}
@@ -18,5 +20,18 @@ public final class ServiceIdentities {
         Origin.of(""),
         Identity.Proof.NONE,
         () -> of(name, account, region));
+  }
+
+  /** The root user of an account, for views that the node gathers for itself. */
+  public static Identity root(String account, String region) {
+    KnownKey key = new KnownKey("tern", "", PolicyHolder.root(account));
+    return new Identity(
+        key.id(),
+        account,
+        region,
+        key.id(),
+        Origin.of(""),
+        new Identity.Proof(key, null, "", null, Map.of(), -1),
+        () -> root(account, region));
   }
 }

@@ -29,8 +29,13 @@ public record Caller(
 
   /** One of the node's services; see {@link ServiceIdentities}. */
   public static Caller ofService(String name, String account, String region) {
+    return inside(ServiceIdentities.of(name, account, region));
+  }
+
+  /** A caller without a connection. */
+  public static Caller inside(Identity identity) {
     return new Caller(
-        ServiceIdentities.of(name, account, region),
+        identity,
         "",
         null,
         RequestTrace.NONE,

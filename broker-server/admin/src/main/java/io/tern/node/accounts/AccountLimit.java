@@ -35,8 +35,8 @@ public enum AccountLimit {
     Account limits = used.getAccount();
     return switch (this) {
       case RESOURCES -> share(used.getResources(), limits.getMaxResources());
-      case QUEUE_BYTES -> share(used.getQueueBytes(), limits.getMaxBytes());
-      case STREAM_BYTES -> share(used.getStreamBytes(), limits.getMaxStreamBytes());
+      case QUEUE_BYTES -> share(used.getQueueBytes(), (double) limits.getMaxBytes());
+      case STREAM_BYTES -> share(used.getStreamBytes(), (double) limits.getMaxStreamBytes());
       case RATE ->
           // A burst is refused although the average of the minute is low.
           used.getRecentOverRate() > 0

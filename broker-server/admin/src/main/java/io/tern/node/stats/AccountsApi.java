@@ -5,25 +5,32 @@ import io.tern.node.accounts.AccountUsage;
 import io.tern.node.api.Caller;
 import io.tern.node.api.OperationHandlers;
 import io.tern.node.api.RequestAuthorizer;
+import io.tern.node.stats.Problems.Problem;
 import io.tern.proto.accounts.CallReport;
 import io.tern.proto.console.AccountFigures;
 import io.tern.proto.console.ListAccountsRequest;
 import io.tern.proto.console.ListAccountsResult;
+import io.tern.proto.console.Place;
 import io.tern.proto.console.Severity;
 import io.tern.protocols.TernException;
 import io.tern.state.limits.AccessLimits;
 import io.tern.state.limits.ErrorCode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** ListAccounts: the usage of each account, with the conditions of its queues. */
+/** ListAccounts: the usage of each account, with the conditions of its resources. */
 public final class AccountsApi {
   private final StatsApi stats;
+  private final ResourceApi resources;
   private final AccountUsage usage;
   private final RequestAuthorizer authorizer;
 
-  public AccountsApi(StatsApi stats, AccountUsage usage) {
+  public AccountsApi(StatsApi stats, ResourceApi resources, AccountUsage usage) {
+    this.resources = resources;
     this.stats = stats;
     this.usage = usage;
     this.authorizer = stats.ports().authorizer();
@@ -48,12 +55,36 @@ public final class AccountsApi {
         viewer ->
             usage
                 .counters()
-                .thenApplyAsync(
-                    calls -> page(viewer, seesAll, request.getAfter(), calls), stats.thread()));
+                .thenCombineAsync(
+                    deliveries(caller),
+                    (calls, found) -> page(viewer, seesAll, request.getAfter(), calls, found),
+                    stats.thread()));
+  }
+
+  private CompletableFuture<DeliverySurvey.Result> deliveries(Caller caller) {
+    return resources
+        .ofOtherAccounts(caller)
+        .thenCombine(
+            resources.deliveryProblems(caller),
+            (others, own) ->
+                new DeliverySurvey.Result(
+                    Stream.concat(own.stream(), others.problems().stream()).toList(),
+                    others.isComplete()));
   }
 
   private ListAccountsResult page(
-      CallerView viewer, boolean seesAll, String after, Optional<CallReport> calls) {
+      CallerView viewer,
+      boolean seesAll,
+      String after,
+      Optional<CallReport> calls,
+      DeliverySurvey.Result deliveries) {
+    Map<String, List<Problem>> problems =
+        deliveries.problems().stream()
+            .collect(
+                Collectors.groupingBy(each ->
+                    each.place().getAccount().isEmpty()
+                        ? viewer.caller().account()
+                        : each.place().getAccount()));
     List<AccountFigures.Builder> rest =
         usage
             .accounts(calls.orElse(CallReport.getDefaultInstance()))
@@ -65,14 +96,20 @@ public final class AccountsApi {
     List<AccountFigures.Builder> page =
         rest.subList(0, Math.min(rest.size(), AccessLimits.METERED_ACCOUNTS));
     return ListAccountsResult.newBuilder()
-        .addAllAccounts(page.stream().map(each -> judged(viewer, each)).toList())
+        .addAllAccounts(
+            page.stream()
+                .map(each ->
+                    judged(
+                        viewer, each, problems.getOrDefault(each.getAccount().getId(), List.of())))
+                .toList())
         .setNext(page.size() < rest.size() ? page.getLast().getAccount().getId() : "")
         .setCountsCalls(authorizer.isClosed())
-        .setIncomplete(calls.isEmpty() || viewer.table().isIncomplete())
+        .setIncomplete(calls.isEmpty() || !deliveries.isComplete() || viewer.table().isIncomplete())
         .build();
   }
 
-  private static AccountFigures judged(CallerView viewer, AccountFigures.Builder figures) {
+  private static AccountFigures judged(
+      CallerView viewer, AccountFigures.Builder figures, List<Problem> ofDeliveries) {
     String id = figures.getAccount().getId();
     List<QueueRow> rows =
         id.equals(viewer.caller().account()) ? viewer.rows() : viewer.table().rows(id);
@@ -90,6 +127,15 @@ public final class AccountsApi {
       care.stream()
           .min(Overview.WORST)
           .ifPresent(row -> figures.setSentence(Problems.headline(viewer.figures(row).build())));
+    }
+    for (Problem problem : ofDeliveries.stream().sorted(Problems.ORDER).toList()) {
+      Place place = problem.place();
+      if (place.getSeverityValue() > figures.getSeverityValue()) {
+        // For another account, the note is the headline without the account's name.
+        figures
+            .setSeverity(place.getSeverity())
+            .setSentence(place.getAccount().isEmpty() ? problem.headline() : place.getNote());
+      }
     }
     return figures.build();
   }

@@ -84,6 +84,15 @@ record CallerView(
     Pauses.until(row.facts().pausedUntilMillis()).ifPresent(figures::setPause);
     if (row.severity() != Severity.WELL) {
       figures.addAllReasons(reasons(row));
+      String account = row.queue().name().account();
+      if (!account.equals(caller.identity().homeAccount())) {
+        // Without the option, a suggested command would change the operator's queue of that name.
+        figures
+            .getReasonsBuilderList()
+            .forEach(each ->
+                each.setAdvice(
+                    each.getAdvice().replaceAll("tern queue [a-z-]+", "$0 --account " + account)));
+      }
       if (reading.hasRedelivered() && !may("sqs:ReceiveMessage", row.queue())) {
         figures.getReasonsBuilderList().forEach(CareReason.Builder::clearGroup);
       }

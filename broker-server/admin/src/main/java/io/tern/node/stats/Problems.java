@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 final class Problems {
   /** The headline names no endpoint, because the console may have to hide it. */
-  private record Problem(Place place, int rank, String headline) {
+  record Problem(Place place, int rank, String headline) {
     /** Of something that delivers, and has no alert of its own yet. */
     static Problem ofDelivery(Place place, String headline) {
       boolean isFailing = place.getSeverity() == Severity.BAD;
@@ -32,31 +32,20 @@ final class Problems {
     }
   }
 
-  private static final Comparator<Problem> ORDER = Comparator.comparingInt(Problem::rank);
+  static final Comparator<Problem> ORDER = Comparator.comparingInt(Problem::rank);
 
   private Problems() {}
 
   static GetOverviewResult.Builder added(
-      GetOverviewResult overview, GetTopologyResult topics, List<ResourceSummary> connectors) {
+      GetOverviewResult overview,
+      GetTopologyResult topics,
+      List<ResourceSummary> connectors,
+      Stream<Problem> ofOtherAccounts) {
     GetOverviewResult.Builder result = overview.toBuilder();
     nameSchedules(result, connectors);
-    boolean isDown = has(overview, Alert.NO_LEADER);
-    boolean isLosing = has(overview, Alert.NOTIFICATIONS_LOST);
     List<QueueFigures> queues = new ArrayList<>(overview.getCareList());
     List<Problem> others =
-        Stream.concat(
-                IntStream.range(0, topics.getPlacesCount())
-                    .filter(at -> isLosing || !hasLostFew(topics.getPlaces(at)))
-                    .boxed()
-                    .flatMap(at -> of(topics, at).stream()),
-                connectors.stream()
-                    .filter(each -> each.getStatus().getSeverity() != Severity.WELL)
-                    .filter(each ->
-                        !isDown
-                            || !each.getStatus()
-                                .getState()
-                                .equals(ConnectorHealth.UNKNOWN.getState()))
-                    .map(each -> of(each, queues)))
+        Stream.concat(ofDeliveries(overview, topics, connectors, queues), ofOtherAccounts)
             .sorted(ORDER)
             .toList();
     List<Problem> all = new ArrayList<>(queues.stream().map(Problems::of).toList());
@@ -75,6 +64,30 @@ final class Problems {
       headline(result, all.getFirst());
     }
     return result;
+  }
+
+  /**
+   * The problems of topics, endpoints and connectors.
+   *
+   * @param queues loses those whose problem is a connector's fault
+   */
+  static Stream<Problem> ofDeliveries(
+      GetOverviewResult overview,
+      GetTopologyResult topics,
+      List<ResourceSummary> connectors,
+      List<QueueFigures> queues) {
+    boolean isDown = has(overview, Alert.NO_LEADER);
+    boolean isLosing = has(overview, Alert.NOTIFICATIONS_LOST);
+    return Stream.concat(
+        IntStream.range(0, topics.getPlacesCount())
+            .filter(at -> isLosing || !hasLostFew(topics.getPlaces(at)))
+            .boxed()
+            .flatMap(at -> of(topics, at).stream()),
+        connectors.stream()
+            .filter(each -> each.getStatus().getSeverity() != Severity.WELL)
+            .filter(each ->
+                !isDown || !each.getStatus().getState().equals(ConnectorHealth.UNKNOWN.getState()))
+            .map(each -> of(each, queues)));
   }
 
   private static boolean has(GetOverviewResult overview, Alert alert) {

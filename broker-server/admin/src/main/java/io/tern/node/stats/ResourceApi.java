@@ -26,6 +26,8 @@ import io.tern.state.QueueName;
 import io.tern.state.limits.ErrorCode;
 import io.tern.state.limits.StatsLimits;
 import io.tern.state.limits.TopologyLimits;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +41,7 @@ public final class ResourceApi {
   private final ResourceList resources;
   private final TrafficNames names;
   private final OperationHandlers ofTopics;
+  private final DeliverySurvey otherAccounts;
 
   /**
    * @param ofTopics answers GetTopology for topics and queues
@@ -48,6 +51,7 @@ public final class ResourceApi {
     this.ports = stats.ports();
     this.resources = new ResourceList(ports.types(), ports, stats.thread());
     this.ofTopics = ofTopics;
+    this.otherAccounts = new DeliverySurvey(stats, this::deliveryProblems);
     this.names = new TrafficNames(ports.types(), ports);
   }
 
@@ -104,24 +108,60 @@ public final class ResourceApi {
     return ofTopics.handle(getTopology, caller, request).thenApply(GetTopologyResult.class::cast);
   }
 
+  private CompletableFuture<GetTopologyResult> visibleTopics(Caller caller) {
+    return ports.authorizer().allows(caller, "sns:ListSubscriptions")
+        ? topics(caller, GetTopologyRequest.getDefaultInstance())
+        : CompletableFuture.completedFuture(GetTopologyResult.getDefaultInstance());
+  }
+
+  /** The failing topics and connectors that the caller may see in its account. */
+  CompletableFuture<List<Problems.Problem>> deliveryProblems(Caller caller) {
+    return visibleTopics(caller)
+        .thenCombineAsync(
+            resources.connectors(caller),
+            (topics, connectors) ->
+                Problems.ofDeliveries(
+                        GetOverviewResult.getDefaultInstance(),
+                        topics,
+                        connectors.getResourcesList(),
+                        new ArrayList<>())
+                    .toList(),
+            stats.thread());
+  }
+
+  /** The same of all other accounts, for an operator. */
+  CompletableFuture<DeliverySurvey.Result> ofOtherAccounts(Caller caller) {
+    return ports.authorizer().seesAllAccounts(caller)
+        ? otherAccounts.recent()
+        : CompletableFuture.completedFuture(DeliverySurvey.Result.NONE);
+  }
+
   private CompletableFuture<GetOverviewResult> overview(Caller caller, GetOverviewRequest request) {
     if (!request.getWithProblems()) {
       return stats.view(caller, viewer -> stats.overview(viewer, request.getDay()));
     }
-    CompletableFuture<GetTopologyResult> topics =
-        ports.authorizer().allows(caller, "sns:ListSubscriptions")
-            ? topics(caller, GetTopologyRequest.getDefaultInstance())
-            : CompletableFuture.completedFuture(GetTopologyResult.getDefaultInstance());
+    CompletableFuture<GetTopologyResult> topics = visibleTopics(caller);
     return stats.view(
         caller,
         viewer -> {
           CompletableFuture<GetOverviewResult> queues = stats.overview(viewer, request.getDay());
-          return CompletableFuture.allOf(queues, topics)
+          CompletableFuture<DeliverySurvey.Result> others = ofOtherAccounts(caller);
+          return CompletableFuture.allOf(queues, topics, others)
               .thenCombineAsync(
                   resources.connectors(caller),
                   (_, connectors) -> {
                     GetOverviewResult.Builder result =
-                        Problems.added(queues.join(), topics.join(), connectors.getResourcesList());
+                        Problems.added(
+                            queues.join(),
+                            topics.join(),
+                            connectors.getResourcesList(),
+                            others.join().problems().stream());
+                    if (!others.join().isComplete() && result.getSeverity() == Severity.WELL) {
+                      result
+                          .setSeverity(Severity.LOOK)
+                          .setSentence(
+                              "The topics and connectors of some accounts are still being checked.");
+                    }
                     result.getTotalsBuilder().putAllResources(resources.counts(caller));
                     return result.build();
                   },

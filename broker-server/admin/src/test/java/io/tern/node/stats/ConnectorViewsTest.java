@@ -75,7 +75,8 @@ class ConnectorViewsTest {
         Problems.added(
             queues,
             withTopics ? topics : GetTopologyResult.getDefaultInstance(),
-            pumps.getResourcesList());
+            pumps.getResourcesList(),
+            Stream.empty());
     assertThat(all.getSentence()).startsWith(headline);
     assertThat(all.getAboutFirstProblem()).isEqualTo(!headline.equals("Condition"));
     assertThat(all.getProblemsList()).extracting(Place::getName).endsWith("stuck", "dead");
@@ -100,7 +101,8 @@ class ConnectorViewsTest {
     pump.getRoutesBuilder(0).setSource("arn:aws:sqs:us-east-1:000000000000:jobs");
 
     GetOverviewResult.Builder all =
-        Problems.added(queues, GetTopologyResult.getDefaultInstance(), List.of(pump.build()));
+        Problems.added(
+            queues, GetTopologyResult.getDefaultInstance(), List.of(pump.build()), Stream.empty());
 
     assertThat(List.of(all.getProblemsCount(), all.getProblemsTotal())).containsOnly(problems);
     assertThat(all.getProblems(0).getNote().endsWith("Its queue jobs is sick."))

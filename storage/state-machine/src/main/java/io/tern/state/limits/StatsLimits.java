@@ -112,5 +112,10 @@ public final class StatsLimits {
   /** Lists of connectors whose statuses are kept. */
   public static final int CONNECTOR_SURVEYS = 16;
 
+  /**
+   * How long an operator is shown what was last found of another account's topics and connectors.
+   */
+  public static final long ACCOUNT_FINDING_MILLIS = 300_000;
+
   private StatsLimits() {}
 }

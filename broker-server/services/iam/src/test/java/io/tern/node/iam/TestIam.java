@@ -143,7 +143,7 @@ final class TestIam {
       RequestAuthorizer authorizer =
           access.requests(() -> {}, _ -> Map.of("iam", service.resolver()));
       codec = new WireCodec(List.of(service.wire()));
-      handlers = service.operations(authorizer, TestAccess.SEALING_KEY).guarded(authorizer::admit);
+      handlers = service.operations(authorizer, TestAccess.SEALING_KEY).guarded(authorizer);
     }
 
     /** The XML of the response. */

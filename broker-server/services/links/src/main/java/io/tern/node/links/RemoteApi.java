@@ -19,6 +19,7 @@ import io.tern.state.FeatureLevel;
 import io.tern.state.TopicDefinitionCommand;
 import io.tern.state.catalogue.ResourceDefinition;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 
@@ -41,6 +42,7 @@ record RemoteApi(
             Replies.requireLevel(node.mirror(), FeatureLevel.ACCOUNTS);
           }
           checkUsers(caller, remote.getName());
+          checkSameAccount(remote);
           remote.getQueueArnsList().forEach(this::checkNotLocal);
           LinkChecks.amongRemotes(remote, directory.remotes());
           long revision =
@@ -60,6 +62,26 @@ record RemoteApi(
         var _ = accounts.actingOn(caller, link);
       }
     }
+  }
+
+  /** A role of another account has other queues of the same names, which the links would drain. */
+  private void checkSameAccount(Remote remote) {
+    Optional<String> before =
+        directory.remotes().stream()
+            .filter(known -> known.getName().equals(remote.getName()))
+            .flatMap(known -> Arn.split(known.getRoleArn()).stream())
+            .map(Arn::account)
+            .findAny();
+    Optional<String> after = Arn.split(remote.getRoleArn()).map(Arn::account);
+    LinkChecks.require(
+        before.isEmpty()
+            || after.isEmpty()
+            || before.equals(after)
+            || directory.links().stream()
+                .noneMatch(link -> link.link().getRemote().equals(remote.getName())),
+        "Links use the remote "
+            + remote.getName()
+            + " with a role of another account. Give the new account a remote of its own.");
   }
 
   /** The one in an address such as sqs.eu-west-1.amazonaws.com, or else the cluster's own. */

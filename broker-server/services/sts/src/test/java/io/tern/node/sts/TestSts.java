@@ -19,6 +19,6 @@ public final class TestSts {
             access.webIdentities(keys),
             requests,
             access.clock())
-        .guarded(requests::admit);
+        .guarded(requests);
   }
 }
