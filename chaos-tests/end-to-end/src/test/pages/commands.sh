@@ -77,7 +77,7 @@ run tern-alarm-put tern-alarm-list tern-alarm-describe tern-alarm-disable tern-a
 run tern-schedule-put tern-schedule-list tern-schedule-describe tern-schedule-disable tern-schedule-enable tern-schedule-delete tern-schedule-resume
 run tern-bus-create tern-bus-put-rule tern-bus-list tern-bus-send tern-bus-describe-rule tern-bus-disable-rule tern-bus-enable-rule tern-bus-delete-rule tern-bus-delete
 run tern-stream-delete
-run tern-user-create tern-user-list tern-key-create tern-key-list tern-access-check
+run tern-user-create tern-account-list tern-user-list tern-key-create tern-key-list tern-access-check
 says allowed
 run tern-key-disable tern-key-enable tern-key-delete tern-user-delete
 run tern-access-apply tern-access-export tern-access-mode
