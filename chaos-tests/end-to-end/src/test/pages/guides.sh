@@ -50,6 +50,7 @@ says 'rule book'
 stop node
 tern serve --access closed --data teams-data
 export TERN_CREDENTIALS=$PWD/teams-data/root-key
+eventually test -s "$TERN_CREDENTIALS"
 page docs/operation/teams.md
 block declare-a-team >teams.yaml
 run declare-a-team.2
