@@ -8,10 +8,10 @@ const legalTexts = (folder) =>
     .map((name) => readFileSync(`${folder}/${name}`, "utf8").trim())
     .join("\n\n");
 
-/** Those of the "manual", which are Docsify and what it contains, or all others for the "console". */
+/** Those of the "manual", which are its search and Docsify with what it contains, or all others for the "console". */
 export function licences(part) {
   const { packages } = JSON.parse(readFileSync("package-lock.json", "utf8"));
-  const ofManual = ["docsify", ...Object.keys(packages["node_modules/docsify"].dependencies)];
+  const ofManual = ["docsify", "minisearch", "stemmer", ...Object.keys(packages["node_modules/docsify"].dependencies)];
   return Object.entries(packages)
     .map(([path, details]) => ({ ...details, path, name: path.replace("node_modules/", "") }))
     .filter(({ name, dev }) => name && !dev && ofManual.includes(name) === (part === "manual"))

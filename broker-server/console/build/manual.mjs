@@ -1,12 +1,11 @@
 // Makes the frame of the manual. The Maven build adds the pages, so only a change of the index needs make console.
 import { readFileSync } from "node:fs";
-import { transform } from "esbuild";
+import { build } from "esbuild";
 import { licences } from "./licences.mjs";
 
 export const MANUAL = "dist/manual";
 const DOCSIFY = {
   "docsify.js": "docsify.min.js",
-  "search.js": "plugins/search.min.js",
   "theme.css": "themes/core.min.css",
   "theme-dark.css": "themes/addons/core-dark.min.css",
 };
@@ -23,10 +22,11 @@ function sidebar() {
 
 /** The text of each file, by name. */
 export async function manual() {
+  const settings = await build({ entryPoints: ["manual/settings.ts"], bundle: true, minify: true, write: false });
   return new Map([
     ...Object.entries(DOCSIFY).map(([name, path]) => [name, read(`node_modules/docsify/dist/${path}`)]),
     ["index.html", read("manual/index.html")],
-    ["settings.js", (await transform(read("manual/settings.ts"), { loader: "ts", format: "iife" })).code],
+    ["settings.js", settings.outputFiles[0].text],
     ["sidebar.md", sidebar()],
     ["licences.txt", licences("manual")],
   ]);

@@ -1,4 +1,6 @@
-// Configures Docsify, which renders and searches the manual's Markdown in the browser.
+// Configures Docsify, which renders the manual's Markdown in the browser.
+
+import { focusSearch, showSearch } from "./search.ts";
 
 /** As in pom.xml. */
 const SHIPPED = /^\/(README|SECURITY|CHANGELOG|docs\/.+)\.(md|png)$/;
@@ -6,7 +8,11 @@ const RELATIVE_LINK = /\[([^[\]]+)\]\(([\w./-]+)(?:#[\w-]+)?\)/g;
 /** HTML, because Docsify converts no Markdown for a route that ends in .html. */
 const NOT_FOUND = '<h1>Page not found</h1><p>Search the manual, or open <a href="#/docs/README">the index</a>.</p>';
 
-type Hooks = { beforeEach(edit: (markdown: string) => string): void; afterEach(edit: (html: string) => string): void };
+type Hooks = {
+  beforeEach(edit: (markdown: string) => string): void;
+  afterEach(edit: (html: string) => string): void;
+  ready(run: () => void): void;
+};
 
 /** A node serves only pages, so a link to another file becomes that file's path. */
 function nameSourceFiles(hooks: Hooks, site: { route: { path: string } }) {
@@ -22,6 +28,10 @@ function nameSourceFiles(hooks: Hooks, site: { route: { path: string } }) {
 const unlabelPlainBlocks = (hooks: Hooks) =>
   hooks.afterEach((html) => html.replaceAll('<pre data-lang="markup"', '<pre data-lang=""'));
 
+/** The console's search links to `#/?s=TEXT`. */
+const addSearch = (hooks: Hooks, site: { route: { query: { s?: string } } }) =>
+  hooks.ready(() => showSearch(site.route.query.s ?? ""));
+
 Object.assign(window, {
   $docsify: {
     name: "Tern manual",
@@ -36,7 +46,7 @@ Object.assign(window, {
     noEmoji: true,
     // Otherwise a crafted link could have any other response of the node rendered as HTML.
     routes: { "(?!(/[\\w-]+)*/?$)[^]*": NOT_FOUND },
-    search: { depth: 3, maxAge: 600_000, placeholder: "Search", noData: "No results", resultSource: "page" },
-    plugins: [nameSourceFiles, unlabelPlainBlocks],
+    keyBindings: { focusSearch: { bindings: ["/", "meta+k", "ctrl+k"], callback: focusSearch } },
+    plugins: [nameSourceFiles, unlabelPlainBlocks, addSearch],
   },
 });

@@ -1,6 +1,6 @@
 // The manual that a node serves. As in every case, a request to another origin is a failure.
 import assert from "node:assert/strict";
-import { test, until } from "./harness.mjs";
+import { test } from "./harness.mjs";
 import { link } from "./steps.mjs";
 
 const heading = (page, name) => page.getByRole("heading", { name, exact: true });
@@ -9,15 +9,18 @@ test("the manual opens from the console, and is searched", async ({ page, open }
   await open();
   await link(page, "Manual").click();
   await heading(page, "A first session").waitFor();
-  const result = page.locator(".results-panel").getByText("TernStreamStuck").first();
-  // The index is built in the background.
-  await until(async () => {
-    await page.getByRole("searchbox").fill("TernStreamStuck");
-    await result.waitFor({ timeout: 1_000 });
-    return true;
-  });
-  await result.click();
+  await page.getByRole("searchbox").fill("TernStreamStuck");
+  await page.getByRole("list", { name: "Results" }).getByText("› TernStreamStuck").click();
   await heading(page, "Health, alerts and the log").waitFor();
+  await page.waitForURL(/operations\?id=ternstreamstuck$/);
+
+  await link(page, "← Back to the console").click();
+  await link(page, "Manual").waitFor();
+  await page.keyboard.press("/");
+  await page.getByRole("combobox", { name: "Search" }).fill("restore a backup");
+  await page.getByRole("option", { name: "Search the manual for restore a backup" }).click();
+  await page.getByRole("list", { name: "Results" }).getByText("Restore and disaster recovery").first().click();
+  await heading(page, "Restore and disaster recovery").waitFor();
 });
 
 test("the manual renders nothing but its own pages", async ({ page, open }) => {

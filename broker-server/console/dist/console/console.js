@@ -1596,7 +1596,9 @@ function useEntries(contains, places) {
   ].filter(
     (entry) => UUID.test(contains) && entry.to?.endsWith(contains) || entry.label.toLowerCase().includes(contains.toLowerCase())
   );
-  return UUID.test(contains) && entries.push(link("message", `Trace message ${contains}`, "", href(["trace", contains]))), contains && may.known && !may("sqs:ListQueues") && entries.push(link("queue", contains, "Queue", queueHref(contains))), { entries, loading: !may.known || queues.loading || listed.loading || schedules.loading && !entries[0] };
+  UUID.test(contains) && entries.push(link("message", `Trace message ${contains}`, "", href(["trace", contains]))), contains && may.known && !may("sqs:ListQueues") && entries.push(link("queue", contains, "Queue", queueHref(contains)));
+  let loading = !may.known || queues.loading || listed.loading || schedules.loading && !entries[0], manual = `manual/#/?s=${encodeURIComponent(contains)}`;
+  return contains && entries.push(act("help", `Search the manual for ${contains}`, () => location.assign(manual))), { entries, loading };
 }
 function Palette({ places, totals, onClose }) {
   let [text, setText] = s2(""), [position, setPosition] = s2(0), [entered, setEntered] = s2(!1), { entries, loading } = useEntries(text.trim(), places), at = Math.min(position, entries.length - 1);
@@ -1658,7 +1660,7 @@ function Palette({ places, totals, onClose }) {
           each
         )) }),
         text && a3(OtherAccounts, { totals, what: "This search", unlinked: !0 }),
-        a3("p", { class: "hint", children: at < 0 && !loading ? "No results." : "↑ ↓ to select · Enter to open · Esc to close" })
+        a3("p", { class: "hint", children: "↑ ↓ to select · Enter to open · Esc to close" })
       ]
     }
   );

@@ -1,4 +1,4 @@
-// One field that finds resources, messages, screens and actions.
+// One field that finds resources, messages, screens and actions, and leads to the search of the manual.
 
 import { useEffect, useState } from "preact/hooks";
 import type { Totals } from "../api";
@@ -76,7 +76,10 @@ function useEntries(contains: string, places: Place[]) {
   if (contains && may.known && !may("sqs:ListQueues"))
     entries.push(link("queue", contains, "Queue", queueHref(contains)));
   // Schedules need every partition, so Enter waits for them only if nothing else was found.
-  return { entries, loading: !may.known || queues.loading || listed.loading || (schedules.loading && !entries[0]) };
+  const loading = !may.known || queues.loading || listed.loading || (schedules.loading && !entries[0]);
+  const manual = `manual/#/?s=${encodeURIComponent(contains)}`;
+  if (contains) entries.push(act("help", `Search the manual for ${contains}`, () => location.assign(manual)));
+  return { entries, loading };
 }
 
 export function Palette({ places, totals, onClose }: { places: Place[]; totals?: Totals; onClose(): void }) {
@@ -146,7 +149,7 @@ export function Palette({ places, totals, onClose }: { places: Place[]; totals?:
         ))}
       </div>
       {text && <OtherAccounts totals={totals} what="This search" unlinked />}
-      <p class="hint">{at < 0 && !loading ? "No results." : "↑ ↓ to select · Enter to open · Esc to close"}</p>
+      <p class="hint">↑ ↓ to select · Enter to open · Esc to close</p>
     </dialog>
   );
 }
