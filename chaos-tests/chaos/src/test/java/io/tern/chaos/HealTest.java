@@ -28,36 +28,58 @@ class HealTest {
   /** More than the newest messages that a leader keeps in memory. */
   private static final int BACKLOG = 400;
 
+  /** Enough for a checkpoint. */
+  private static final int SMALL_BACKLOG = 30;
+
+  private final Ledger ledger = new Ledger();
+
+  @Test
+  void damagedCheckpoints() {
+    survive(SMALL_BACKLOG, (cluster, partition) -> {
+      healed(cluster, cluster.node(0), partition, DataFiles::rotManifests);
+      carryTheMajorityWithout(cluster, cluster.node(1));
+    });
+  }
+
+  @Tag("cluster")
   @Test
   void eachKindOfDamage() {
-    Ledger ledger = new Ledger();
+    survive(BACKLOG, (cluster, partition) -> {
+      readingDamagedTablesEndsTheNode(cluster, partition);
+      send(cluster, 10);
+      healed(cluster, cluster.node(2), partition, DataFiles::rotLog);
+      send(cluster, 10);
+      healed(cluster, cluster.node(1), partition, DataFiles::rotVote);
+      send(cluster, 10);
+      healed(cluster, cluster.node(0), partition, DataFiles::rotManifests);
+      send(cluster, 10);
+
+      // With each of these away, the two others are healed ones, and both are needed.
+      carryTheMajorityWithout(cluster, cluster.node(0));
+      carryTheMajorityWithout(cluster, cluster.node(1));
+    });
+  }
+
+  private void carryTheMajorityWithout(TernCluster cluster, NodeProcess missing) {
+    missing.kill();
+    send(cluster, 10);
+    missing.start();
+    missing.awaitReady();
+  }
+
+  /** Sends a backlog, does the damage to its partition, and expects every message afterwards. */
+  private void survive(int backlog, BiConsumer<TernCluster, Integer> damage) {
     ClusterSpec spec = ClusterSpec.ofNodes("heal", 3).snapshotLogBytes(SNAPSHOT_LOG_BYTES);
     try (TernCluster cluster = TernCluster.start(spec);
         SqsClient sqs = SdkClient.of(cluster.endpoints().getFirst())) {
       sqs.createQueue(r -> r.queueName(QUEUE));
-      send(cluster, ledger, BACKLOG);
+      send(cluster, backlog);
       int partition = busiestPartition(cluster.node(0));
       await("each has a checkpoint")
           .until(() ->
               cluster.nodes().stream()
                   .allMatch(node -> new DataFiles(cluster.dataOf(node)).hasCheckpoint(partition)));
-
-      readingDamagedTablesEndsTheNode(cluster, partition);
-      send(cluster, ledger, 10);
-      healed(cluster, cluster.node(2), partition, DataFiles::rotLog);
-      send(cluster, ledger, 10);
-      healed(cluster, cluster.node(1), partition, DataFiles::rotVote);
-      send(cluster, ledger, 10);
-      healed(cluster, cluster.node(0), partition, DataFiles::rotManifests);
-      send(cluster, ledger, 10);
-
-      // With each of these away, the two others are healed ones, and both are needed.
-      for (NodeProcess missing : List.of(cluster.node(0), cluster.node(1))) {
-        missing.kill();
-        send(cluster, ledger, 10);
-        missing.start();
-        missing.awaitReady();
-      }
+      damage.accept(cluster, partition);
       untilEqual(cluster);
       try (Receiver receiver = Receiver.start(List.of(QUEUE), cluster.endpoints(), ledger)) {
         receiver.drain();
@@ -148,14 +170,18 @@ class HealTest {
     }
   }
 
-  private static void send(TernCluster cluster, Ledger ledger, int count) {
+  /** A busy machine may take any time for all of them, as long as the sends make progress. */
+  private void send(TernCluster cluster, int count) {
     int wanted = ledger.acknowledgedCount() + count;
     JavaLoad.Plan plan = new JavaLoad.Plan("heal-" + wanted + "-", 8, QUEUE, 0, PAD_BYTES);
     try (JavaLoad load = JavaLoad.start(plan, cluster.endpoints(), ledger)) {
-      await(load.name() + " sends " + count)
-          .atMost(Duration.ofMinutes(1))
-          .pollInterval(Duration.ofMillis(20))
-          .until(() -> ledger.acknowledgedCount() >= wanted);
+      while (ledger.acknowledgedCount() < wanted) {
+        int before = ledger.acknowledgedCount();
+        await(load.name() + " sends another message")
+            .atMost(Duration.ofMinutes(1))
+            .pollInterval(Duration.ofMillis(20))
+            .until(() -> ledger.acknowledgedCount() > before);
+      }
     }
   }
 }

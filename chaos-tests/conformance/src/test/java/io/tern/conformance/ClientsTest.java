@@ -67,6 +67,7 @@ class ClientsTest {
     run("javascript-sns", "node", "javascript/conformance_sns.js");
   }
 
+  @Tag("clients")
   @Test
   void boto3OfDebianOnTopics() throws Exception {
     run("boto3-sns-debian", Programs.python(), "python/conformance_sns.py");

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -21,12 +20,15 @@ import org.junit.jupiter.api.TestFactory;
  * Runs the files NAME.test.mjs of chaos-tests/clients/console, one after the other on shared nodes.
  * By hand: {@code -Dconsole.files=a,b -Dconsole.nodes=3 -Dconsole.cases=PATTERN -Dconsole.slow=true
  * -Dconsole.schedules=300}. Its nginx is that of docs/security/console-access.md.
+ *
+ * <p>It runs alone. Beside other clusters a case takes five times as long, and a Chromium that root
+ * starts raises its own priority above that of their nodes.
  */
 @Tag("system")
+@Tag("alone")
 class ConsoleTest {
   private static final Path CASES = Checkout.tests("clients", "console");
   private static final String ENDING = ".test.mjs";
-  private static final long MOST_MINUTES = 10;
 
   /** It finds the nodes without a queue. */
   private static final String FIRST = "overview";
@@ -110,7 +112,7 @@ class ConsoleTest {
         .put("CONSOLE_SCHEDULES", System.getProperty("console.schedules", "100000"));
     Process process = command.start();
     try {
-      boolean passed = process.waitFor(MOST_MINUTES, TimeUnit.MINUTES) && process.exitValue() == 0;
+      boolean passed = process.waitFor() == 0;
       String printed = Files.readString(log);
       assertThat(passed).withFailMessage("%s", printed).isTrue();
       assertThat(printed).as("a case has run").doesNotContain(" pass 0\n");

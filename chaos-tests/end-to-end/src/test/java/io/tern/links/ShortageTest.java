@@ -92,6 +92,7 @@ class ShortageTest {
     }
   }
 
+  @Tag("connectors")
   @ParameterizedTest
   @ValueSource(ints = {401, 404})
   void anOutageOfTheSendersOwnAndHangingNeighboursCostNothing(int status) {
@@ -120,6 +121,7 @@ class ShortageTest {
   }
 
   /** Only test mode has a clock to move, and it sends no texts and no mail. */
+  @Tag("connectors")
   @Test
   void aQuietSystemLosesNothingInAnOutage() {
     int status = List.of(403, 404, 401).get(Math.floorMod(SEED, 3));

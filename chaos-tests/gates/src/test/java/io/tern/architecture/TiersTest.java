@@ -97,7 +97,7 @@ class TiersTest {
   @Test
   void theHostedWorkflowRunsTheSameTiers() throws IOException {
     assertThat(Files.readString(root.resolve(".ci/run")))
-        .contains("set -- test lint test-system test-slice;");
+        .contains("set -- test lint test-system test-slice\n");
     assertThat(Files.readString(root.resolve(".github/workflows/check.yml")))
         .contains("run: make test\n", "targets: [lint test-system, test-slice]");
   }
