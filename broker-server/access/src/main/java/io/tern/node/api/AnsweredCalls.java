@@ -7,49 +7,41 @@ import io.tern.proto.accounts.CallCounts;
 import io.tern.protocols.TernException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that this node has answered, by account, until they are added to the cluster's totals.
  */
 public final class AnsweredCalls {
-  private record Counters(
-      LongAdder requests, LongAdder throttled, LongAdder overRate, LongAdder bytes) {}
-
-  private final Map<String, Counters> byAccount = new ConcurrentHashMap<>();
+  /** A value is changed only inside {@code compute}, and read only after it has been removed. */
+  private final Map<String, CallCounts.Builder> byAccount = new ConcurrentHashMap<>();
 
   void add(String account, Message request, @Nullable Throwable failure) {
-    Counters counters =
-        byAccount.computeIfAbsent(
-            account,
-            _ -> new Counters(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder()));
-    if (failure != null
-        && RaftFailure.causeOf(failure) instanceof TernException error
-        && error.code().isThrottling()) {
-      counters.overRate().add(error instanceof RateExceeded rate && rate.isOfAccount() ? 1 : 0);
-      counters.throttled().increment();
-    } else {
-      counters.bytes().add(request.getSerializedSize());
-      counters.requests().increment();
-    }
+    Throwable cause = failure == null ? null : RaftFailure.causeOf(failure);
+    boolean isThrottled = cause instanceof TernException error && error.code().isThrottling();
+    int overRate = cause instanceof RateExceeded rate && rate.isOfAccount() ? 1 : 0;
+    int bytes = request.getSerializedSize();
+    byAccount.compute(account, (_, known) -> {
+      CallCounts.Builder counts =
+          known == null ? CallCounts.newBuilder().setAccount(account) : known;
+      return isThrottled
+          ? counts
+              .setThrottled(counts.getThrottled() + 1)
+              .setOverRate(counts.getOverRate() + overRate)
+          : counts
+              .setRequests(counts.getRequests() + 1)
+              .setRequestBytes(counts.getRequestBytes() + bytes);
+    });
   }
 
-  /** Returns what has been counted since the last call, and starts again at zero. */
+  /** Returns what has been counted since the last call, and forgets those accounts. */
   public List<CallCounts> drain() {
-    return byAccount.entrySet().stream()
-        .map(each ->
-            CallCounts.newBuilder()
-                .setAccount(each.getKey())
-                .setRequests(each.getValue().requests().sumThenReset())
-                .setThrottled(each.getValue().throttled().sumThenReset())
-                .setOverRate(each.getValue().overRate().sumThenReset())
-                .setRequestBytes(each.getValue().bytes().sumThenReset())
-                .build())
-        .filter(each ->
-            each.getRequests() + each.getThrottled() + each.getOverRate() + each.getRequestBytes()
-                > 0)
+    return List.copyOf(byAccount.keySet()).stream()
+        .map(byAccount::remove)
+        .filter(Objects::nonNull)
+        .map(CallCounts.Builder::build)
         .toList();
   }
 }
