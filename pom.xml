@@ -31,7 +31,7 @@
   <!-- The one place for versions. -->
   <properties>
     <!-- Tern's version. -->
-    <revision>0.4.0</revision>
+    <revision>0.5.0</revision>
     <!-- Like make test, Surefire leaves the suites out; -Dgroups=NAME selects one. -->
     <groups>smoke|!(connectors|recovery|streams|cluster|limits|security|clients|console|manual|packages|kills|faults|upgrade|setup|benchmarks|kubernetes)</groups>
     <tern.skipSystemTests>true</tern.skipSystemTests>

@@ -14,7 +14,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: tern
   namespace: tern
 spec:
@@ -56,7 +56,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: tern
   namespace: tern
 spec:
@@ -75,7 +75,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: tern
   namespace: tern
 ---
@@ -89,7 +89,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: tern-first-start
   namespace: tern
 ---
@@ -134,7 +134,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: tern
   namespace: tern
 spec:
@@ -160,7 +160,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: tern-nodes
   namespace: tern
 spec:
@@ -192,7 +192,7 @@ metadata:
     app.kubernetes.io/instance: tern
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: tern
-    app.kubernetes.io/version: 0.4.0
+    app.kubernetes.io/version: 0.5.0
   name: tern
   namespace: tern
 spec:
@@ -265,7 +265,7 @@ spec:
           value: require
         - name: TERN_CLUSTER_SECRET_FILE
           value: /etc/tern/shared-secret/cluster-secret
-        image: tern:0.4.0
+        image: tern:0.5.0
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 6
@@ -349,7 +349,7 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: spec.nodeName
-        image: tern:0.4.0
+        image: tern:0.5.0
         imagePullPolicy: IfNotPresent
         name: zone
         resources:
