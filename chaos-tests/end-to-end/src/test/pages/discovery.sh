@@ -12,7 +12,7 @@ named() { for i; do echo "10.0.$i.5 n$i.tern-nodes tern-nodes" >>hosts; done; }
 named 1 2 3
 
 page docs/operation/disaster-recovery.md
-run restore
+run restore-a-backup
 mv /var/lib/tern/* n1
 for each in n2 n3; do tern cluster restore /var/backups/tern/monday --data $each --node-id $each; done
 page docs/operation/cluster.md

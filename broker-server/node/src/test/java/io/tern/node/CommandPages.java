@@ -44,7 +44,7 @@ final class CommandPages {
       Map.ofEntries(
           entry("tern cluster check", "operation/production.md#check-a-running-cluster"),
           entry("tern cluster backup", "operation/backup.md"),
-          entry("tern cluster restore", "operation/disaster-recovery.md#restore"),
+          entry("tern cluster restore", "operation/disaster-recovery.md#restore-a-backup"),
           entry(
               "tern cluster rescue",
               "operation/disaster-recovery.md#rescue-a-cluster-from-one-node"),

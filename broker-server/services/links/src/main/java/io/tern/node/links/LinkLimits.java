@@ -2,7 +2,7 @@ package io.tern.node.links;
 
 import io.tern.support.Backoff;
 
-/** The limits of remotes and links; docs/connectors/links.md lists those that operators meet. */
+/** The limits of remotes and links; docs/limits.md lists those that operators meet. */
 final class LinkLimits {
   static final int REMOTES = 32;
   static final int LINKS = 500;
