@@ -154,6 +154,7 @@ class Bench:
         line = {"row": row.name, "server": server.name, "repeat": repeat} | line
         if row.is_steady_load():
             line["warmup_s"] = round(self.warmup_seconds[server.name], 1)
+            line["resident_mib"] = sum(node.resident_bytes() for node in server.nodes) // 2**20
         print(json.dumps(line), file=self.raw_file, flush=True)
         say(f"  {row.name:20} {server.name:14} {report.progress(line)}")
         if repeat:

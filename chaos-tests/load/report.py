@@ -363,6 +363,12 @@ SECTIONS = [
 ]  # fmt: skip
 
 
+def highest_memory(lines, server):
+    """The sum over the server's nodes, which is read after each run that follows its warm-up."""
+    readings = [line["resident_mib"] for line in lines if line["server"] == server and "resident_mib" in line]
+    return f"{max(readings):,}" if readings else "-"
+
+
 def render(plan, servers, lines, warming, warmups, failures, data_root):
     """The whole report as Markdown."""
     now = datetime.datetime.now(datetime.timezone.utc)
@@ -372,7 +378,8 @@ def render(plan, servers, lines, warming, warmups, failures, data_root):
         f"Rows of {plan.duration:g} s unless the command says otherwise, median of {plan.repeat}.",
         f'    make bench ARGS="{shlex.join(sys.argv[1:])}"',
         markdown_table(
-            ["server", "durability", "warm-up"], [[s.name, s.durability, warmups.get(s.name, "-")] for s in servers]
+            ["server", "durability", "warm-up", "highest resident MiB"],
+            [[s.name, s.durability, warmups.get(s.name, "-"), highest_memory(lines, s.name)] for s in servers],
         ),
     ]
     steady_rows = [row for row in plan.rows if row.is_steady_load()]
