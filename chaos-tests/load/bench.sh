@@ -13,7 +13,7 @@ fail() {
 
 command -v python3 >/dev/null || fail "python3 is needed"
 [ -x "${JAVA_HOME:-}/bin/java" ] || fail "set JAVA_HOME to a JDK 25, or use: make bench"
-case ${1:-} in streams | connectors | events | chart)
+case ${1:-} in streams | connectors | events)
   program=$1
   shift
   PYTHONDONTWRITEBYTECODE=1 exec python3 "$here/$program.py" "$@"

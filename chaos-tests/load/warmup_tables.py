@@ -1,4 +1,4 @@
-"""The tables of how the cost changes with the time since a start. Used by report.py and chart.py."""
+"""The tables of how the cost changes with the time since a start. Used by report.py."""
 
 from collections.abc import Iterator
 from statistics import median
