@@ -35,29 +35,33 @@ class HealTest {
 
   @Test
   void damagedCheckpoints() {
-    survive(SMALL_BACKLOG, (cluster, partition) -> {
-      healed(cluster, cluster.node(0), partition, DataFiles::rotManifests);
-      carryTheMajorityWithout(cluster, cluster.node(1));
-    });
+    survive(
+        SMALL_BACKLOG,
+        (cluster, partition) -> {
+          healed(cluster, cluster.node(0), partition, DataFiles::rotManifests);
+          carryTheMajorityWithout(cluster, cluster.node(1));
+        });
   }
 
   @Tag("cluster")
   @Test
   void eachKindOfDamage() {
-    survive(BACKLOG, (cluster, partition) -> {
-      readingDamagedTablesEndsTheNode(cluster, partition);
-      send(cluster, 10);
-      healed(cluster, cluster.node(2), partition, DataFiles::rotLog);
-      send(cluster, 10);
-      healed(cluster, cluster.node(1), partition, DataFiles::rotVote);
-      send(cluster, 10);
-      healed(cluster, cluster.node(0), partition, DataFiles::rotManifests);
-      send(cluster, 10);
+    survive(
+        BACKLOG,
+        (cluster, partition) -> {
+          readingDamagedTablesEndsTheNode(cluster, partition);
+          send(cluster, 10);
+          healed(cluster, cluster.node(2), partition, DataFiles::rotLog);
+          send(cluster, 10);
+          healed(cluster, cluster.node(1), partition, DataFiles::rotVote);
+          send(cluster, 10);
+          healed(cluster, cluster.node(0), partition, DataFiles::rotManifests);
+          send(cluster, 10);
 
-      // With each of these away, the two others are healed ones, and both are needed.
-      carryTheMajorityWithout(cluster, cluster.node(0));
-      carryTheMajorityWithout(cluster, cluster.node(1));
-    });
+          // With each of these away, the two others are healed ones, and both are needed.
+          carryTheMajorityWithout(cluster, cluster.node(0));
+          carryTheMajorityWithout(cluster, cluster.node(1));
+        });
   }
 
   private void carryTheMajorityWithout(TernCluster cluster, NodeProcess missing) {

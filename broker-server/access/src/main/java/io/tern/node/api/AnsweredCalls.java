@@ -23,17 +23,19 @@ public final class AnsweredCalls {
     boolean isThrottled = cause instanceof TernException error && error.code().isThrottling();
     int overRate = cause instanceof RateExceeded rate && rate.isOfAccount() ? 1 : 0;
     int bytes = request.getSerializedSize();
-    byAccount.compute(account, (_, known) -> {
-      CallCounts.Builder counts =
-          known == null ? CallCounts.newBuilder().setAccount(account) : known;
-      return isThrottled
-          ? counts
-              .setThrottled(counts.getThrottled() + 1)
-              .setOverRate(counts.getOverRate() + overRate)
-          : counts
-              .setRequests(counts.getRequests() + 1)
-              .setRequestBytes(counts.getRequestBytes() + bytes);
-    });
+    byAccount.compute(
+        account,
+        (_, known) -> {
+          CallCounts.Builder counts =
+              known == null ? CallCounts.newBuilder().setAccount(account) : known;
+          return isThrottled
+              ? counts
+                  .setThrottled(counts.getThrottled() + 1)
+                  .setOverRate(counts.getOverRate() + overRate)
+              : counts
+                  .setRequests(counts.getRequests() + 1)
+                  .setRequestBytes(counts.getRequestBytes() + bytes);
+        });
   }
 
   /** Returns what has been counted since the last call, and forgets those accounts. */

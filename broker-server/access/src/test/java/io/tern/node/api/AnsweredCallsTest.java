@@ -17,7 +17,9 @@ class AnsweredCallsTest {
     StringValue request = StringValue.of("a request");
     CompletableFuture<Void> callers =
         CompletableFuture.runAsync(() ->
-            IntStream.range(0, CALLS).parallel().forEach(i -> calls.add("a" + i % 3, request, null)));
+            IntStream.range(0, CALLS)
+                .parallel()
+                .forEach(i -> calls.add("a" + i % 3, request, null)));
 
     long reported = 0;
     while (!callers.isDone()) {
