@@ -23,6 +23,16 @@ test("the manual opens from the console, and is searched", async ({ page, open }
   await heading(page, "Restore and disaster recovery").waitFor();
 });
 
+test("the slash opens the manual's search on a phone", { context: { viewport: { width: 360, height: 640 } } }, async ({
+  page,
+  open,
+}) => {
+  await open("manual/");
+  await heading(page, "A first session").waitFor();
+  await page.keyboard.press("/");
+  await page.locator("search input:focus").waitFor();
+});
+
 test("the manual renders nothing but its own pages", async ({ page, open }) => {
   for (const route of ["/../../metrics%3F", "/%2e%2e/index.html"]) {
     await page.goto("about:blank");
