@@ -72,6 +72,18 @@ class AccessCommandsTest {
   }
 
   @Test
+  void aTeamWithTheIdOfTheClustersAccountIsPointedOut(@TempDir Path folder) throws IOException {
+    String team = "{format: tern, access: {accounts: {'%s': {users: {lead: {}}}}}}";
+    Path file = folder.resolve("team.yaml");
+    String[] dryRun = {"access", "apply", "--dry-run", "--name=team", file.toString()};
+
+    Files.writeString(file, team.formatted(A));
+    assertThat(node.tern(dryRun)).contains(A + " is the cluster's own account");
+    Files.writeString(file, team.formatted("999999999999"));
+    assertThat(node.tern(dryRun)).contains("lead").doesNotContain("own account");
+  }
+
+  @Test
   void aSessionDoesNotLockItselfOut(@TempDir Path folder) throws IOException {
     String role = "roles: {operator: {trust: %s, policies: [%s], revokedBefore: %d}}";
     String trust = ClosedNode.policy("Allow", "sts:AssumeRole", "{'AWS':'" + A + "'}");

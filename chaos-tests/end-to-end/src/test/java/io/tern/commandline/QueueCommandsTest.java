@@ -326,7 +326,7 @@ class QueueCommandsTest {
     assertThat(tern.run("queue", "peek", "redrive-dead").done().out())
         .contains("receive 1  dead letter from redrive-work");
     assertThat(tern.run("queue", "redrive", "redrive-dead").done().out())
-        .isEqualTo("moved 1 messages out of \"redrive-dead\"\n");
+        .isEqualTo("moved 1 message out of \"redrive-dead\"\n");
     assertThat(count(work)).isEqualTo(1);
     JsonNode begun =
         tern.run(

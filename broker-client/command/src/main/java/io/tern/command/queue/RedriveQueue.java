@@ -197,7 +197,7 @@ public final class RedriveQueue implements Callable<Integer> {
           .println("tern: messages in flight or delayed are not moved; the queue has " + hidden);
     }
     return Answer.of(
-        "moved " + moved + " messages out of \"" + name + "\"",
+        "moved " + moved + (moved == 1 ? " message" : " messages") + " out of \"" + name + "\"",
         Value.fields().with("queue", name).with("status", "COMPLETED").with("moved", moved));
   }
 

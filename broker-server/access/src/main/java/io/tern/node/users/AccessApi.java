@@ -153,6 +153,7 @@ public final class AccessApi {
                   request.getForce(),
                   request.getDryRun()));
           result.addAllWarnings(advice);
+          result.addAllWarnings(Declarations.warnings(request.getDeclaration(), ownAccount));
 
           return caller
               .bringHome(file.announce(request.getDryRun() ? List.of() : planned))

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads what is declared, and refuses what makes no sense, naming it. For {@link AccessApi}. */
 final class Declarations {
@@ -76,6 +77,22 @@ final class Declarations {
                     > 0)
         || declaration.getRolesList().stream()
             .anyMatch(each -> each.getCallsPerSecond() != 0 || each.getBytesPerSecond() != 0);
+  }
+
+  /** Whoever declares an account with its users means a team, unless it is the cluster's own. */
+  static List<String> warnings(Declaration declaration, String ownAccount) {
+    boolean looksLikeATeam =
+        declaration.getAccountsList().stream().anyMatch(each -> each.getId().equals(ownAccount))
+            && Stream.concat(
+                    declaration.getUsersList().stream().map(User::getAccount),
+                    declaration.getRolesList().stream().map(Role::getAccount))
+                .anyMatch(ownAccount::equals);
+    return looksLikeATeam
+        ? List.of(
+            ownAccount
+                + " is the cluster's own account, so the policies of its users and roles can"
+                + " make them administrators of the cluster. Give a team another ID.")
+        : List.of();
   }
 
   private void account(Account account) {
