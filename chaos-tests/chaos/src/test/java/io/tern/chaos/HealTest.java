@@ -34,11 +34,11 @@ class HealTest {
   private final Ledger ledger = new Ledger();
 
   @Test
-  void damagedCheckpoints() {
+  void aDamagedLog() {
     survive(
         SMALL_BACKLOG,
         (cluster, partition) -> {
-          healed(cluster, cluster.node(0), partition, DataFiles::rotManifests);
+          healed(cluster, cluster.node(0), partition, DataFiles::rotLog);
           carryTheMajorityWithout(cluster, cluster.node(1));
         });
   }

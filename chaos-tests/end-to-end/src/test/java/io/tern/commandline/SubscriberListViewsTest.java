@@ -87,7 +87,7 @@ class SubscriberListViewsTest {
   void membersAreListedExportedAndRecognizedByAnImport(@TempDir Path folder) throws IOException {
     assertThat(run("subscription list").lines().filter(line -> line.contains("sms"))).hasSize(30);
     Path file = Files.writeString(folder.resolve("tern.yaml"), run("export"));
-    assertThat(run("import " + file).lines().filter(line -> line.contains("+1555")))
+    assertThat(run("import " + file).lines().filter(line -> line.contains("-> +1555")))
         .hasSize(30)
         .allMatch(line -> line.contains("exists"));
   }

@@ -60,8 +60,6 @@ class NativePushTest {
       withAttributes(nodes, mock);
       refusals(nodes, iphone, android);
 
-      apple.accepted.clear();
-      mock.accepted.clear();
       nodes.subscribe("news", iphone, 70, 100);
       String news = nodes.subscribe("news", android, 100, 130);
       // Most phones get their turn seconds after the publish, and a zero must not have expired
@@ -72,11 +70,15 @@ class NativePushTest {
           r.topicArn(news)
               .message("for everyone")
               .messageAttributes(PushCluster.attributes(nowOrNever)));
+      // The devices below 70 got direct pushes, which can arrive twice after a change of leader.
       eventually(() -> {
         assertThat(apple.accepted)
             .extracting(Accepted::device)
+            .filteredOn(device -> device >= 70)
             .hasSameElementsAs(PushCluster.numbers(70, 99));
-        assertThat(mock.reached()).hasSameElementsAs(PushCluster.numbers(100, 130));
+        assertThat(mock.reached())
+            .filteredOn(device -> device >= 70)
+            .hasSameElementsAs(PushCluster.numbers(100, 130));
         assertThat(nodes.disabled(iphone)).containsExactly(99);
       });
       byCommand(nodes, iphone);
@@ -135,7 +137,6 @@ class NativePushTest {
 
   private void withAttributes(PushCluster nodes, ProviderMock sandbox) {
     String device = nodes.device(nodes.application("APNS_SANDBOX", "shop", keys.appleToken()), 6);
-    sandbox.accepted.clear();
     publish(
         nodes,
         device,
@@ -147,8 +148,13 @@ class NativePushTest {
             "AWS.SNS.MOBILE.APNS.COLLAPSE_ID", "order-7",
             "AWS.SNS.MOBILE.APNS.TOPIC", "com.example.other",
             "AWS.SNS.MOBILE.APNS_SANDBOX.TTL", "600"));
-    eventually(() -> assertThat(sandbox.accepted).isNotEmpty());
-    Map<String, String> headers = sandbox.accepted.element().headers();
+    eventually(() -> assertThat(sandbox.reached()).contains(6));
+    Map<String, String> headers =
+        sandbox.accepted.stream()
+            .filter(push -> push.device() == 6)
+            .findFirst()
+            .orElseThrow()
+            .headers();
     assertThat(headers)
         .containsEntry("apns-push-type", "liveactivity")
         .containsEntry("apns-priority", "5")
