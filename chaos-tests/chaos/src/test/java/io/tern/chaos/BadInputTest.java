@@ -116,11 +116,13 @@ class BadInputTest {
     assertRefused(BadRequest.raw("head without end", ""), outcome);
   }
 
+  @Tag("limits")
   @Test
   void randomBytes() {
     sendRandomBytes();
   }
 
+  @Tag("limits")
   @Test
   void validRequestsWithChangedBytes() {
     sendChangedRequests();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * {@code make measure NAME=many-queues} sets the size.
  */
 @Tag("system")
+@Tag("limits")
 class ManyQueuesTest {
   private static final int QUEUES = Integer.getInteger("tern.many.queues", 400);
   private static final int MESSAGES = Integer.getInteger("tern.many.messages", 50);

@@ -21,6 +21,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 
 /** Docker and Kubernetes give the address of a stopped node to the next one that starts. */
 @Tag("system")
+@Tag("cluster")
 class ExchangedAddressesTest {
   private static final Duration WITHIN = Duration.ofMinutes(2);
 

@@ -105,6 +105,7 @@ class ManyDevicesTest {
     assertThat(mock.accepted.size() - alive).as("duplicates").isZero();
   }
 
+  @Tag("clients")
   @Test
   void anImportContinuesAfterAKillAndTheDevicesKeepTheirArns() throws Exception {
     try (PushCluster source = start("devices-from");

@@ -86,6 +86,7 @@ class DestinationWindowsTest {
     assertThat(mostOpen.get()).isBetween(17, CEILING);
   }
 
+  @Tag("connectors")
   @Test
   void findingASmallServersLimitUsesUpNoRetry() {
     AtomicInteger open = new AtomicInteger();
@@ -101,6 +102,7 @@ class DestinationWindowsTest {
   }
 
   /** Each hanging subscriber has more messages than the test has time to wait for. */
+  @Tag("connectors")
   @Test
   void twoHundredHangingSubscribersDoNotDelayAHealthyOne() {
     List<String> hosts = tokens(0, 4).stream().map(_ -> server()).toList();
@@ -114,6 +116,7 @@ class DestinationWindowsTest {
     sns.deleteTopic(r -> r.topicArn(others));
   }
 
+  @Tag("connectors")
   @Test
   void aNewSubscriberIsServedBeforeAnyOfAHundredHangingOnesHasTimedOut() {
     String others = fillMemoryWithHangingCalls("stuck");

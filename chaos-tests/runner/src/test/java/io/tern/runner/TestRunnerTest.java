@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The runner as a process, in a small checkout whose tests pass, fail, skip, crash or hang on
  * request.
  */
+@Tag("setup")
 class TestRunnerTest {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final String SLICE = "chaos-tests/slice.txt";

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When links break, the majority stays healthy and the other nodes give way to it. */
@@ -39,6 +40,7 @@ class MajorityTest {
     assertOnlyTheseGiveWay(cluster, sick);
   }
 
+  @Tag("cluster")
   @Property(tries = 60)
   void aZoneOfAnySizeGivesWayToTheOthers(Input input) {
     int count = input.draw(integers(3, 12));
@@ -63,6 +65,7 @@ class MajorityTest {
     check(input, new SimulatedNodes(count, groups, input.seed()), Set.copyOf(zones.getFirst()));
   }
 
+  @Tag("cluster")
   @Property(tries = 30)
   void aMinorityGivesWayAlthoughItHasTheMajorityOfSomePartitions(Input input) {
     int count = input.draw(integers(3, 9));

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -150,6 +151,7 @@ class BrowseTest {
     assertThat(receive(url, 10, 600)).containsExactly("7 waits");
   }
 
+  @Tag("limits")
   @Test
   void moreThanALogEntryOrAnOutboxTakesArrivesInOrder() {
     String url = fifo(Map.of());

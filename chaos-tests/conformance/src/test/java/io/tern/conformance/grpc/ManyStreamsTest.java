@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.TestInstance;
  * ends itself when it needs more: so it is the node that proves that its memory is bounded.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("limits")
 class ManyStreamsTest {
   private static final int STREAMS = 10_000;
   private static final int CONNECTIONS = 4;

@@ -24,6 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs real Ratis and RocksDB through seeded faults (docs/design/testing.md). A seed repeats the
  * episodes, but not the schedule of the threads.
  */
+@Tag("cluster")
 class RandomRaftTest {
 
   private static final long FIRST_SEED = Long.getLong("tern.raft.seed", 1);
